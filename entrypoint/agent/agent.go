@@ -104,6 +104,7 @@ func (a *Agent) Run(stopping context.Context) int {
 func (a *Agent) loop(stop <-chan struct{}) (code int) {
 	defer close(a.ended)
 	timer, due := time.NewTimer(time.Hour), time.Duration(0)
+	var jumps time.Duration // of the clock, as far as the controller knows them
 	for {
 		if code, ended := a.controller.Ended(); ended {
 			return code
@@ -122,6 +123,12 @@ func (a *Agent) loop(stop <-chan struct{}) (code int) {
 			event = controller.NotMaster{}
 		case event = <-a.events:
 		}
-		a.controller.Handle(clock.Now(), event)
+		now, sum := clock.Read()
+		if sum > jumps {
+			a.log.Warn("the wall clock jumped ahead: this machine may have been paused", "by", (sum - jumps).Round(time.Millisecond).String())
+			a.controller.Handle(now, mastership.ClockJumped{By: sum - jumps})
+			jumps, due = sum, 0
+		}
+		a.controller.Handle(now, event)
 	}
 }

@@ -2,12 +2,16 @@ package mastership
 
 import "time"
 
-// Event is what a Machine reacts to: Tick, Saved, Server, Message, Stop, Pods, HandoverEnded
-// or Order.
+// Event is what a Machine reacts to: Tick, Saved, Server, Message, Stop, Pods, HandoverEnded,
+// ClockJumped or Order.
 type Event interface{ event() }
 
 // Tick says that time has passed. The agent sends one when Effects.Wake is due.
 type Tick struct{}
+
+// ClockJumped says that the clock has skipped some time since the last event, because the machine may have been paused.
+// It must be the first event with the later time.
+type ClockJumped struct{ By time.Duration }
 
 // Saved says that the latest record is on disk.
 type Saved struct{}
@@ -104,6 +108,7 @@ type Order struct {
 }
 
 func (Tick) event()          {}
+func (ClockJumped) event()   {}
 func (Saved) event()         {}
 func (*Server) event()       {}
 func (*Message) event()      {}

@@ -100,6 +100,8 @@ func (m *Machine) Step(now time.Duration, event Event) Effects {
 	switch e := event.(type) {
 	case Saved:
 		m.unsaved = false
+	case ClockJumped:
+		m.postpone(e.By)
 	case *Server:
 		m.updateServer(e)
 	case *Message:
@@ -128,6 +130,16 @@ func (m *Machine) Step(now time.Duration, event Event) Effects {
 	out := m.out
 	m.out = Effects{Messages: out.Messages[:0], Disconnect: out.Disconnect[:0]}
 	return out
+}
+
+// postpone delays what other pods rely on not to happen early. A jump of the clock ends leases, but the time may not have passed.
+func (m *Machine) postpone(by time.Duration) {
+	if m.votedUntil > m.now-by {
+		m.votedUntil += by
+	}
+	if r := &m.leading.raised; r.since > 0 && !r.measured {
+		r.since += by
+	}
 }
 
 // wake asks for a Tick at a time in the future.

@@ -70,6 +70,16 @@ func TestVotes(t *testing.T) {
 	}
 }
 
+// The wall clock may be set ahead although no time has passed. The master still counts on the promise then.
+func TestJumpOfTheClockEndsNoPromise(t *testing.T) {
+	now := 2 * LeaseTime
+	m := voter(now)
+	m.Step(now, &Message{Kind: Heartbeat, From: "a", To: "b", Term: term(1, "a"), Promised: term(1, "a"), At: 1, Members: three})
+	now += 2 * LeaseTime
+	require.Equal(t, now+LeaseTime, m.Step(now, ClockJumped{By: 2 * LeaseTime}).Wake)
+	require.Equal(t, "a", m.Status().Leader)
+}
+
 // A pod that lost its record may reuse the number of a term in which it was a candidate before. That is a different term.
 func TestTermsOfAPodThatLostItsRecord(t *testing.T) {
 	now := 2 * LeaseTime

@@ -28,10 +28,12 @@ type pod struct {
 	freezes uint32
 	woke    time.Duration // when PID 1 last went on
 
-	epoch time.Duration // what its clock said when the world began
-	slept time.Duration // how long the clock stood still
-	stood time.Duration // when it last went on after that
-	rate  float64
+	epoch  time.Duration // what its clock said when the world began
+	slept  time.Duration // how long the clock stood still
+	stood  time.Duration // when it last went on after that
+	paused time.Duration // since when it stands still, if the host sets the wall clock afterwards
+	jumps  time.Duration // of the clock, that PID 1 has not noticed yet
+	rate   float64
 
 	gen          uint32 // of PID 1
 	controller   *controller.Controller
@@ -85,6 +87,7 @@ func (p *pod) begin() {
 	w := p.world
 	p.stopTasks()
 	p.gen++
+	p.jumps = 0
 	p.records, p.tick, p.exiting, p.endpoint = records{latest: p.disk.record}, 0, false, writeEndpoint{pod: p}
 	if w.tracing {
 		w.trace(p, "PID 1 starts: %s", describeRecord(&p.disk.record))
@@ -186,6 +189,10 @@ func (p *pod) report(after time.Duration, result any) {
 func (p *pod) handle(e any) {
 	w, c := p.world, p.controller
 	before := c.Snapshot()
+	if p.jumps > 0 {
+		c.Handle(p.clock(), mastership.ClockJumped{By: p.jumps})
+		p.jumps = 0
+	}
 	c.Handle(p.clock(), e)
 	if p.watched.Woken() {
 		p.watched.task.wake()

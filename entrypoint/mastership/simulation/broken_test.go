@@ -30,6 +30,7 @@ var broken = []struct {
 	{"offsets are compared across terms", "record.go", "return cmp.Or(p.Term.compare(q.Term), cmp.Compare(p.Offset, q.Offset))", "return cmp.Compare(p.Offset, q.Offset)", "any faults", 137},
 	{"a pod votes while its promise runs", "election.go", "m.now < m.votedUntil && m.votedFor != e.From", "false", directed, 0},
 	{"a promise ends before the lease", "follower.go", "m.votedFor, m.votedUntil = e.From, m.now+LeaseTime", "m.votedFor, m.votedUntil = e.From, m.now+LeaseTime/2", "any faults", 48},
+	{"a jump of the clock ends a promise", "machine.go", "m.votedUntil += by", "", "any faults", 0},
 	{"a pod votes twice for one number", "election.go", "e.Term.Number <= m.record.Promised.Number", "e.Term.Number < m.record.Promised.Number", directed, 0},
 	{"a pod wins in the term of a former master", "election.go", "case !m.record.Promised.after(m.record.Members.Term):", "case false:", directed, 0},
 	{"a late message makes a vote better", "follower.go", "m.role != candidate || !p.vote || !e.State.Intact", "true", directed, 0},

@@ -24,6 +24,7 @@ const (
 	serverBusy
 	podFreezes
 	processFreezes
+	clockJumps
 	diskStalls
 	dnsGone
 	handoverOrdered
@@ -78,6 +79,8 @@ func (w *world) strike(f fault, p *pod) over {
 		p.hang(d, scripts)
 	case podFreezes, processFreezes:
 		p.freeze(d, f == podFreezes, f == podFreezes && w.chance(30))
+	case clockJumps:
+		p.jump(d)
 	case diskStalls:
 		w.trace(p, "disk stalls for %s", d)
 		w.stalled[p.slot] = w.now + d

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/helm-valkey/helm-valkey/entrypoint/clock"
 	"github.com/helm-valkey/helm-valkey/entrypoint/controller"
 	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
 )
@@ -69,20 +70,23 @@ func (p *pod) end(clean, silent bool) {
 func (p *pod) restart(clean bool) {
 	p.world.trace(p, "container restarts")
 	p.server.kill(clean)
-	p.frozen, p.later = false, nil
+	p.frozen, p.later, p.paused = false, nil, 0
 	p.begin()
 }
 
 // freeze stops the whole pod, or all but its server.
-func (p *pod) freeze(d time.Duration, server, clock bool) {
+func (p *pod) freeze(d time.Duration, server, clocks bool) {
 	w := p.world
-	w.trace(p, "freezes for %s, server %t, clock %t", d, server, clock)
+	w.trace(p, "freezes for %s, server %t, clock %t", d, server, clocks)
 	p.frozen = true
 	p.freezes++
 	if server {
 		p.server.stop(sleeps)
 	}
-	if clock {
+	switch {
+	case clocks && w.chance(50):
+		p.paused = w.now
+	case clocks:
 		p.slept += d
 		p.stood = w.now + d
 	}
@@ -100,10 +104,23 @@ func (p *pod) thaw(gen uint32) {
 	if early := p.stood - w.now; early > 0 {
 		p.slept, p.stood = p.slept-early, w.now
 	}
+	if p.paused > 0 {
+		p.slept += w.now - p.paused
+		p.jump(w.now - p.paused)
+		p.paused = 0
+	}
 	missed := p.later
 	p.later = nil
 	w.resume(missed, w.now+w.between(0, 20*millisecond))
 	p.server.goOn(sleeps)
+}
+
+// jump sets the wall clock ahead, which package clock follows.
+func (p *pod) jump(d time.Duration) {
+	d = min(d, clock.MaxJump)
+	p.world.trace(p, "clock jumps by %s", d)
+	p.slept -= d
+	p.jumps += d
 }
 
 // hang stops the server alone; busy, it runs a script.
