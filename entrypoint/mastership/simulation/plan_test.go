@@ -17,6 +17,7 @@ type schedule struct {
 	giveUp          time.Duration
 	reserve         uint // the pods that are master only while no other can be
 	persists        persistence
+	saves           int  // with snapshots, a server saves one in so many of 100 seconds
 	volumes         bool // data and record outlive a pod
 	flushes         bool // a full sync drops the old data first
 	direct          bool // clients also write to the servers themselves
@@ -119,7 +120,7 @@ func (w *world) draw() {
 		w.confirm = 1
 	}
 	w.replicated, w.waits = w.chance(60), 20
-	w.persists = pick(w, nothing, snapshots, appendOnly)
+	w.persists, w.saves = pick(w, nothing, snapshots, appendOnly), 10
 	w.volumes = w.chance(50)
 	w.flushes = w.chance(50)
 	w.direct = w.chance(30)

@@ -94,6 +94,7 @@ func (s *valkey) accept(m *packet) {
 	sl := link{conn: m.conn, since: w.now, acked: s.seconds(), online: true}
 	partial := m.offset >= s.backlog && (m.replid == s.replid && m.offset <= s.offset || m.replid == s.replid2 && m.offset < s.second)
 	if partial {
+		s.partialSyncs++
 		reply := w.packet(m.conn, toReplica, carryOn)
 		reply.replid = s.replid
 		w.send(reply, 0)
@@ -101,6 +102,10 @@ func (s *valkey) accept(m *packet) {
 		rest.offset, rest.data, rest.ask = s.offset, s.data, true
 		w.send(rest, w.between(0, 5*millisecond))
 	} else {
+		s.fullSyncs++
+		if s.backlog == noBacklog {
+			s.replid, s.replid2, s.second, s.backlog = w.newHistory(), "", 0, s.offset
+		}
 		sl.online = false
 		if replica := &m.conn.ends[toReplica].pod.server; replica.link == m.conn {
 			replica.drops = w.flushes
@@ -171,6 +176,7 @@ func (s *valkey) fromSource(m *packet) {
 			s.replid2, s.second = s.replid, s.offset+1
 			s.replid = m.replid
 		}
+		s.backlog = min(s.backlog, s.offset)
 		s.linked()
 	case snapshot:
 		s.drop()

@@ -1,6 +1,7 @@
 package simulation
 
 import (
+	"math"
 	"slices"
 	"strconv"
 	"time"
@@ -31,7 +32,7 @@ type valkey struct {
 	replid  string
 	replid2 string
 	second  int64 // one past the last offset of replid2 that is shared
-	backlog int64 // the first offset that a replica can go on from
+	backlog int64 // the first offset that a replica can go on from; noBacklog before the first link
 	offset  int64
 	data    int32
 
@@ -40,6 +41,8 @@ type valkey struct {
 	least    int // min-replicas-to-write
 	pausedTo time.Duration
 	pending  []pending
+
+	fullSyncs, partialSyncs int // that it has served
 }
 
 // halt is why a server does not run though its process exists.
@@ -67,6 +70,8 @@ type pending struct {
 	write  *write
 }
 
+const noBacklog = math.MaxInt64
+
 // maxLag is min-replicas-max-lag in seconds.
 const maxLag = 2
 
@@ -78,7 +83,7 @@ func (p *pod) launch() *process {
 	s.process = &process{p, make(chan struct{})}
 	d := p.disk
 	saved := d.saved
-	s.data, s.offset, s.backlog = saved.data, saved.offset, saved.offset
+	s.data, s.offset, s.backlog = saved.data, saved.offset, noBacklog
 	if s.since = saved.since; s.since == 0 {
 		s.since = s.gen
 	}
@@ -225,10 +230,14 @@ func (s *valkey) cron() {
 		s.feed(false)
 	}
 	s.count()
-	if w.persists == snapshots && s.data > 0 && !s.syncs && w.chance(10) {
-		p.disk.saved = saved{data: s.data, offset: s.offset, replid: s.replid}
+	if w.persists == snapshots && s.data > 0 && !s.syncs && w.chance(w.saves) {
+		s.snapshot()
 	}
 	s.arm(second)
+}
+
+func (s *valkey) snapshot() {
+	s.pod.disk.saved = saved{data: s.data, offset: s.offset, replid: s.replid}
 }
 
 // count is refreshGoodReplicasCount.
@@ -259,6 +268,9 @@ func (s *valkey) feed(ask bool) {
 
 // replicaof is the command; nil detaches.
 func (s *valkey) replicaof(source *pod) {
+	if !s.master && s.source == source {
+		return
+	}
 	w := s.pod.world
 	if source == nil {
 		w.trace(s.pod, "REPLICAOF detached at %s:%d, data %d", s.replid, s.offset, s.data)
@@ -266,9 +278,6 @@ func (s *valkey) replicaof(source *pod) {
 		w.trace(s.pod, "REPLICAOF %s/%d at %s:%d, data %d", source.name, source.id, s.replid, s.offset, s.data)
 	}
 	s.disconnect()
-	if s.master {
-		s.drop()
-	}
 	s.master, s.source, s.pending = false, source, nil
 	s.connect()
 	w.forget()
