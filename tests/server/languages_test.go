@@ -4,6 +4,7 @@ package server
 
 import (
 	"context"
+	"errors"
 	"os"
 	"strings"
 	"testing"
@@ -104,4 +105,61 @@ func TestClientLibrariesWithTLS(t *testing.T) {
 		cancel()
 	}
 	require.True(t, r.Leader().Do("GET", "refused").Null)
+}
+
+// Libraries of other languages ask the Sentinels for the master, as a user who has only some keys. They find each new one.
+func TestClientLibrariesWithSentinels(t *testing.T) {
+	t.Parallel()
+	const folder, user, secret = "../library/program/", "shop", "alpha7"
+	all := map[string][]string{"redis-py": {"/usr/bin/python3", folder + "redis-py-sentinel.py"}}
+	if !testing.Short() {
+		all["ioredis"] = []string{"node", folder + "node-sentinel.js", "ioredis"}
+		all["node-redis"] = []string{"node", folder + "node-sentinel.js", "node-redis"}
+		all["redis-rb"] = []string{"ruby", folder + "redis-rb-sentinel.rb"}
+	}
+	r := release.New(t, watched(1, 2))
+	r.SetUsers("user " + user + " on >" + secret + " ~load:* +@all confined")
+	r.Start()
+	r.WaitWatched()
+	clients := map[string]*release.Program{}
+	for library, command := range all {
+		args := append(command[1:], user, secret)
+		for _, p := range r.Sentinels {
+			args = append(args, p.IP)
+		}
+		clients[library] = r.Program(nil, command[0], args...)
+	}
+	// writeDuring returns how many acknowledged writes were lost.
+	writeDuring := func(event func(master *release.Pod)) (lost int) {
+		loads := map[string]*writer.Load{}
+		for library, client := range clients {
+			options := r.Clients()
+			options.Writers, options.Timeout, options.Set = 1, release.Patience, client.Set
+			loads[library] = r.LoadWith(options)
+			r.WaitAcknowledged(loads[library], 20)
+		}
+		before := r.Leader()
+		event(before)
+		release.Eventually(t, release.Patience, "another master", func() error {
+			if r.WaitWatched() == before {
+				return errors.New("it is the same")
+			}
+			return nil
+		})
+		for _, load := range loads {
+			r.WaitAcknowledged(load, 20)
+			load.Stop()
+		}
+		for library, load := range loads {
+			t.Log(library)
+			lost += r.RequireKept(load.Stop()).Lost
+		}
+		return lost
+	}
+	require.Zero(t, writeDuring((*release.Pod).Replace))
+	require.Zero(t, writeDuring(func(*release.Pod) {
+		_, err := r.Sentinels[0].AskSentinel("SENTINEL", "FAILOVER", "mymaster")
+		require.NoError(t, err)
+	}))
+	writeDuring(func(master *release.Pod) { master.KillServer() }) // its last writes may be lost
 }
