@@ -7,6 +7,8 @@ import (
 	"flag"
 	"fmt"
 	"math/rand/v2"
+	"os"
+	"path/filepath"
 	"slices"
 	"testing"
 	"time"
@@ -22,9 +24,9 @@ var (
 	histories   = flag.Int("histories", 0, "how many histories TestHistories has; 0: 20, in a short run 3")
 )
 
-// Users combine what other tests try one by one: they install, restore, scale, upgrade, hibernate and delete, while pods
-// start late, die and come back. Two rules hold all the time. A write that a replica has acknowledged is there at the
-// end. And there is a master again within a minute of the last fault.
+// Users combine what other tests try one by one: they install, restore, scale, upgrade, hibernate, delete by force and
+// change the architecture, while pods start late, die and come back. Two rules hold all the time. A write that a replica
+// has acknowledged is there at the end. And there is a master again within a minute of the last fault.
 func TestHistories(t *testing.T) {
 	t.Parallel()
 	seeds := make([]uint64, cmp.Or(*histories, release.Few(3, 20)))
@@ -47,7 +49,7 @@ func TestHistories(t *testing.T) {
 type history struct {
 	t    *testing.T
 	r    *release.Release
-	dice *rand.Rand // for what happens: a seed has the same deeds each time, if not at the same moments
+	dice *rand.Rand // for what happens: a seed has the same events each time, if not at the same moments
 	late *rand.Rand // for how late pods start
 	pods map[*release.Pod]*life
 	load *writer.Load
@@ -63,7 +65,16 @@ type life struct {
 }
 
 func newHistory(t *testing.T, seed uint64) *history {
-	h := &history{t: t, dice: rand.New(rand.NewPCG(seed, 0)), late: rand.New(rand.NewPCG(seed, 1)), pods: map[*release.Pod]*life{}}
+	h := &history{t: t, dice: rand.New(rand.NewPCG(seed, 0)), late: rand.New(rand.NewPCG(seed, 1))}
+	if h.dice.IntN(6) == 0 {
+		h.install(h.withShards())
+	} else {
+		h.install(h.withOneMaster())
+	}
+	return h
+}
+
+func (h *history) withOneMaster() release.Options {
 	options := failover("safe")
 	options.Replicas = 1 + h.dice.IntN(3)
 	options.Persistence = []string{"aof", "rdb"}[h.dice.IntN(2)]
@@ -71,21 +82,33 @@ func newHistory(t *testing.T, seed uint64) *history {
 	if options.Replicas == 1 {
 		options.Sentinels = 3
 	}
-	h.r = release.New(t, options)
-	t.Logf("%d replicas, %d Sentinels, %s, replicas with volumes: %t", options.Replicas, options.Sentinels, options.Persistence, options.ReplicaVolumes)
-	return h
+	return options
 }
 
-func (h *history) run() {
+func (h *history) withShards() release.Options {
+	options := sharded(1)
+	options.Persistence, options.ReplicaVolumes = []string{"aof", "rdb"}[h.dice.IntN(2)], true
+	return options
+}
+
+func (h *history) sharded() bool { return h.r.Options.Shards > 0 }
+
+// install goes on with a new release. Its pods start as time passes.
+func (h *history) install(o release.Options) {
+	h.t.Logf("%d shards, %d replicas, %d Sentinels, %s, replicas with volumes: %t", o.Shards, o.Replicas, o.Sentinels, o.Persistence, o.ReplicaVolumes)
+	h.r, h.pods = release.New(h.t, o), map[*release.Pod]*life{}
 	for _, p := range slices.Concat(h.r.Pods(), h.r.Sentinels) {
 		h.pods[p] = &life{deleted: true}
 	}
+}
+
+func (h *history) run() {
 	h.settle()
 	h.write()
 	for range release.Few(5, 8) {
-		deed := deeds[h.dice.IntN(len(deeds))]
-		h.t.Logf("%s: %s", time.Now().UTC().Format("15:04:05.000"), deed.name)
-		deed.do(h)
+		e := events[h.dice.IntN(len(events))]
+		h.t.Logf("%s: %s", time.Now().UTC().Format("15:04:05.000"), e.name)
+		e.happen(h)
 		// The next one begins while pods still start, but not before the data is on two pods again.
 		h.pass(h.upTo(3 * time.Second))
 		h.settle()
@@ -96,13 +119,13 @@ func (h *history) run() {
 	}
 }
 
-// deeds are what users do, and what happens to them.
-var deeds = []struct {
-	name string
-	do   func(h *history)
+// events are what users do, and what happens to them.
+var events = []struct {
+	name   string
+	happen func(h *history)
 }{
-	{"the number of replicas changes", (*history).scale},
-	{"the number of replicas changes, and a pod dies", func(h *history) {
+	{"the release is scaled", (*history).scale},
+	{"the release is scaled, and a pod dies", func(h *history) {
 		h.scale()
 		h.pass(h.upTo(time.Second))
 		h.one().KillIfRunning()
@@ -113,14 +136,13 @@ var deeds = []struct {
 			h.stop(p)
 		}
 	}},
-	{"a pod is deleted by force", func(h *history) {
-		p := h.one()
-		p.KillIfRunning()
-		h.pods[p].deleted = true
-	}},
+	{"a pod is deleted by force", func(h *history) { h.forceDelete(h.one()) }},
+	{"all pods with a volume are deleted by force", (*history).forceDeleteAll},
 	{"a container is killed", func(h *history) { h.one().KillIfRunning() }},
 	{"a server is killed", func(h *history) { h.one().KillServerIfRunning() }},
-	{"the release hibernates", (*history).hibernate},
+	{"the release hibernates", func(h *history) { h.hibernate(func() {}) }},
+	{"the architecture is changed by mistake, and changed back", func(h *history) { h.hibernate(h.runOtherArchitecture) }},
+	{"the release is lost, and restored from a backup", (*history).restore},
 	{"a node is cut off", func(h *history) {
 		h.r.Isolate(release.Drop, h.one())
 		h.pass(h.upTo(8 * time.Second))
@@ -145,7 +167,55 @@ func (h *history) stop(p *release.Pod) {
 	}
 }
 
+func (h *history) forceDelete(p *release.Pod) {
+	p.KillIfRunning()
+	h.pods[p].deleted = true
+}
+
+// forceDeleteAll leaves only what is in the append-only files. Snapshots would be older than the last writes, so a
+// release that has nothing else loses just one pod.
+func (h *history) forceDeleteAll() {
+	if h.r.Options.Persistence != "aof" {
+		h.forceDelete(h.one())
+		return
+	}
+	h.stopWriting()
+	h.pass(2 * time.Second) // for so long a server delays writes to the file while its disk is busy
+	for _, p := range h.r.Pods() {
+		if p.Volume {
+			h.forceDelete(p)
+		}
+	}
+	h.settle()
+	h.write()
+}
+
 func (h *history) scale() {
+	if h.sharded() {
+		h.scaleShards()
+	} else {
+		h.scaleReplicas()
+	}
+	h.r.WritePeers()
+}
+
+// scaleShards adds a fourth shard, or removes it as "helm upgrade" does.
+func (h *history) scaleShards() {
+	if h.r.Shards() == 3 {
+		for _, p := range h.r.AddShards(1) {
+			h.pods[p] = &life{deleted: true}
+		}
+		return
+	}
+	said, err := h.r.Shrink(3)
+	require.NoError(h.t, err, said)
+	for _, p := range h.r.ForgetShards(1) {
+		h.pods[p].removed = true
+		h.stop(p)
+	}
+}
+
+func (h *history) scaleReplicas() {
 	want := 1 + h.dice.IntN(4)
 	if h.r.Options.Sentinels == 0 {
 		want = max(want, 2)
@@ -159,12 +229,14 @@ func (h *history) scale() {
 	for len(h.r.Replicas) < want {
 		h.pods[h.r.AddReplica()] = &life{deleted: true}
 	}
-	h.r.WritePeers()
 }
 
 // upgrade replaces the pods of each StatefulSet one by one, all sets at once.
 func (h *history) upgrade() {
 	sets := [][]*release.Pod{slices.Clone(h.r.Masters), slices.Clone(h.r.Replicas), slices.Clone(h.r.Sentinels)}
+	if h.sharded() {
+		sets = slices.Collect(slices.Chunk(sets[0], h.r.Options.Replicas+1))
+	}
 	waiting := make([]*release.Pod, len(sets))
 	h.until("the end of a rolling restart", func() error {
 		for i, set := range sets {
@@ -185,10 +257,21 @@ func (h *history) upgrade() {
 	})
 }
 
-// hibernate stops all pods, after the clients, as the documentation says.
-func (h *history) hibernate() {
+// hibernate stops all pods, after the clients, as the documentation says. Then it starts them again.
+func (h *history) hibernate(meanwhile func()) {
 	h.stopWriting()
 	h.settle()
+	h.removeAll()
+	meanwhile()
+	h.r.SetDNS(true)
+	for _, p := range slices.Concat(h.r.Pods(), h.r.Sentinels) {
+		h.pods[p].removed = false
+	}
+	h.settle()
+	h.write()
+}
+
+func (h *history) removeAll() {
 	h.r.SetDNS(false)
 	for p, l := range h.pods {
 		l.removed = true
@@ -202,10 +285,50 @@ func (h *history) hibernate() {
 		}
 		return nil
 	})
-	h.r.SetDNS(true)
-	for _, p := range slices.Concat(h.r.Pods(), h.r.Sentinels) {
-		h.pods[p].removed = false
+}
+
+// runOtherArchitecture runs the pods that "kubectl apply --prune" leaves of a release whose architecture was changed.
+// If they accept clients, their writes count like all others.
+func (h *history) runOtherArchitecture() {
+	r, pods := h.r, h.pods
+	defer func() { h.r, h.pods = r, pods }()
+	options, data := h.withShards(), "test/hv-master"
+	if h.sharded() {
+		options, data = h.withOneMaster(), "test/hv-shard"
 	}
+	location := filepath.Join(h.t.TempDir(), "hv-data-location")
+	require.NoError(h.t, os.WriteFile(location, []byte(data), 0o600))
+	options.Env = map[string]string{"LOCATION_FILE": location}
+	h.install(options)
+	h.pass(latest + h.upTo(6*time.Second))
+	if h.r.Endpoint() != "" {
+		h.write()
+		h.r.WaitReplicated(h.load, 1)
+		h.stopWriting()
+	}
+	h.removeAll()
+}
+
+// restore goes on with a new release, which may have shards now. One of its pods dies while they start. The values keep
+// naming the backup, so all that follows must not load it again.
+func (h *history) restore() {
+	h.stopWriting()
+	store := release.RunStore(h.t)
+	said, err := h.r.Backup(store.Beside(h.r))
+	require.NoError(h.t, err, said)
+	for p := range h.pods {
+		p.KillIfRunning()
+	}
+	if h.sharded() || h.dice.IntN(3) == 0 {
+		options := h.withShards()
+		options.Shards = max(options.Shards, h.r.Shards())
+		h.install(options)
+	} else {
+		h.install(h.withOneMaster())
+	}
+	h.r.Options.Env = fromBackup(store.Beside(h.r))
+	h.pass(h.upTo(2 * latest))
+	h.one().KillIfRunning()
 	h.settle()
 	h.write()
 }
@@ -219,13 +342,16 @@ func (h *history) stopWriting() {
 	h.t.Logf("longest time without a write: %s, from %s", s.LongestGap, time.Now().UTC().Add(s.GapStart-s.Elapsed).Format("15:04:05.000"))
 }
 
-// settle lets time pass until there is one master, and all other pods are in sync with it.
+// settle lets time pass until there is one master, or one in each shard, and all other pods are in sync with it.
 func (h *history) settle() {
 	h.until("a release in sync with one master", func() error {
 		for _, p := range h.r.Pods() {
 			if !p.Running() || h.pods[p].deleted {
 				return fmt.Errorf("%s has not started", p.Name)
 			}
+		}
+		if h.sharded() {
+			return h.r.Sharded()
 		}
 		_, err := h.r.Settled()
 		return err
