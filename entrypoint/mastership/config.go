@@ -35,20 +35,23 @@ func Confirms(dataPods int) int { return max(1, (dataPods-1)/2) }
 
 // The lease depends on these times. The master counts from when it sent a heartbeat, and the
 // voter from when it received it, so the master's lease always ends first.
+//
+// A busy machine needs far less: see TestBusyMachine. But the lease has to outlast a heartbeat that TCP sends three times,
+// which takes 0.6 s.
 const (
-	HeartbeatInterval = 300 * time.Millisecond  // between two heartbeats
-	LeaseTime         = 1500 * time.Millisecond // how long an answer to a heartbeat binds the voter
+	HeartbeatInterval = 200 * time.Millisecond  // between two heartbeats
+	LeaseTime         = 1100 * time.Millisecond // how long an answer to a heartbeat binds the voter
 	Drift             = 50 * time.Millisecond   // clocks may run apart by 3 %
 	VoteTime          = time.Second             // how long a vote binds without a heartbeat: records are saved meanwhile
 )
 
 // HangAfter is how long a server may neither answer nor use the CPU before the agent
 // reports it as Hung.
-const HangAfter = 1500 * time.Millisecond
+const HangAfter = 1200 * time.Millisecond
 
 const (
 	fastHeartbeat = 50 * time.Millisecond   // between two heartbeats while the master waits for answers
-	removeAfter   = 1200 * time.Millisecond // when a silent member is removed; before LeaseTime ends, so writes don't pause
+	removeAfter   = 800 * time.Millisecond  // when a silent member is removed; before LeaseTime ends, so writes don't pause
 	fenceBefore   = 100 * time.Millisecond  // how long before the end of the lease the server refuses writes
 	preVoteWait   = 200 * time.Millisecond  // how long a pod waits for pre-votes of pods that may have more data
 	yieldFor      = 600 * time.Millisecond  // how long it then waits for such a pod to become a candidate

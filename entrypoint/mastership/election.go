@@ -93,10 +93,11 @@ func (m *Machine) noPodHasData() bool {
 // won without this pod's vote.
 func (m *Machine) challenged() bool { return m.candidacy.rivalTerm > m.record.Members.Term.Number }
 
-// allSentPreVote reports whether every pod that may vote has sent a pre-vote.
+// allSentPreVote reports whether every pod that may vote has sent a pre-vote. A master that timed out has had
+// its time.
 func (m *Machine) allSentPreVote() bool {
 	for _, p := range m.peers {
-		if !p.vote && (p.Expected || p.Presence == Exists || m.record.Members.has(p.Name)) {
+		if !p.vote && p.Name != m.following.timedOut && (p.Expected || p.Presence == Exists || m.record.Members.has(p.Name)) {
 			return false
 		}
 	}

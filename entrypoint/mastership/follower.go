@@ -11,6 +11,7 @@ type following struct {
 	answerDue   bool          // the master waits for an answer from a new poll
 	readySince  time.Duration // since when it could vote and has no master
 	lastPreVote time.Duration // when it last sent a pre-vote
+	timedOut    string        // the last master, if this pod has waited for it until its promise ended
 }
 
 // handleHeartbeat handles a master's heartbeat. The answer is a promise.
@@ -88,7 +89,9 @@ func (m *Machine) sendAnswer() {
 // stepFollower runs at each step of a follower.
 func (m *Machine) stepFollower() {
 	if (m.leader != "" || m.successor != "") && m.now >= m.votedUntil {
+		last := m.leader
 		m.dropMaster("", 0)
+		m.following.timedOut = last
 	}
 	if m.frozen = m.frozen && m.now < m.leaderSince+2*HeartbeatInterval; m.frozen {
 		// A new master may say that it does not need this server's data.

@@ -80,6 +80,20 @@ func TestJumpOfTheClockEndsNoPromise(t *testing.T) {
 	require.Equal(t, "a", m.Status().Leader)
 }
 
+// Pods wait a moment for others that may have more data, but not for a master that was silent for a whole lease.
+func TestWaitsNoLongerForASilentMaster(t *testing.T) {
+	now := 2 * LeaseTime
+	m := voter(now)
+	m.Step(now, Pods{{Name: "a", Expected: true}, {Name: "b", Expected: true}, {Name: "c", Expected: true}})
+	m.Step(now, &Message{Kind: Heartbeat, From: "a", To: "b", Term: term(1, "a"), Promised: term(1, "a"), At: 1, Members: three})
+	now += LeaseTime
+	m.Step(now, Tick{})
+	m.Step(now, &Server{Asked: now, Process: 1, State: Up, Since: 1, History: "h", Offset: 100})
+	require.Equal(t, StateWaiting, m.Status().State)
+	m.Step(now, &Message{Kind: PreVote, From: "c", To: "b", Members: three, State: request(1, 100).State})
+	require.Equal(t, StateCandidate, m.Status().State)
+}
+
 // A pod that lost its record may reuse the number of a term in which it was a candidate before. That is a different term.
 func TestTermsOfAPodThatLostItsRecord(t *testing.T) {
 	now := 2 * LeaseTime
@@ -177,7 +191,7 @@ func TestIsQuietWhileAllIsWell(t *testing.T) {
 	require.Equal(t, 3*LeaseTime, out.Wake, "it wakes when its promise ends")
 }
 
-// The master sends a heartbeat to each pod every 0.3 s, and nothing else.
+// The master sends a heartbeat to each pod every 0.2 s, and nothing else.
 func TestHeartbeats(t *testing.T) {
 	m := prompt{New(Config{Pod: "a", ID: 1, Home: "a", Failover: true, Confirm: 1}, Record{}, 0)}
 	now := LeaseTime
@@ -298,9 +312,9 @@ func TestNotesLoss(t *testing.T) {
 		ended  bool
 		want   Loss
 	}{
-		"the data of a later master is gone":        {own: term(1, "a"), served: served, id: 1, want: Loss{Master: "c", Since: 100, Until: 1003}},
+		"the data of a later master is gone":        {own: term(1, "a"), served: served, id: 1, want: Loss{Master: "c", Since: 100, Until: 1002}},
 		"this pod has it":                           {own: term(2, "c"), served: served, id: 1},
-		"nobody knows whether there was one":        {own: term(1, "a"), id: 5, want: Loss{Since: 900, Until: 1003}},
+		"nobody knows whether there was one":        {own: term(1, "a"), id: 5, want: Loss{Since: 900, Until: 1002}},
 		"this pod was the last to stop":             {own: term(1, "a"), id: 5, ended: true},
 		"the other pods have only restarted, as it": {own: term(1, "a"), id: 1},
 	} {
