@@ -72,10 +72,11 @@ func (c *Controller) beginStop() {
 	c.step(mastership.Stop{Deadline: c.now + max(last, 0)})
 }
 
-// neverUsed reports whether this pod has no data, and never knew a master. No other pod needs its data or its vote then, so
+// neverUsed reports whether this pod has no data, and never knew a master with data. No other pod needs its data or its vote then, so
 // it leaves at once, and no longer votes. It may be stopped because an upgrade corrects its values.
 func (c *Controller) neverUsed() bool {
-	return c.observed.State == mastership.Up && !c.observed.hasData && c.machine.Record().Members.Term == mastership.Term{} && c.status.Leader == ""
+	noMaster := c.status.Restores || c.status.Leader == "" && c.machine.Record().Members.Term == mastership.Term{}
+	return noMaster && c.observed.State == mastership.Up && !c.observed.hasData
 }
 
 // timeToServe is how long the pod can serve clients and still save its data before the deadline.

@@ -50,12 +50,12 @@ const (
 const HangAfter = 1200 * time.Millisecond
 
 const (
-	fastHeartbeat = 50 * time.Millisecond   // between two heartbeats while the master waits for answers
-	removeAfter   = 800 * time.Millisecond  // when a silent member is removed; before LeaseTime ends, so writes don't pause
-	fenceBefore   = 100 * time.Millisecond  // how long before the end of the lease the server refuses writes
-	preVoteWait   = 200 * time.Millisecond  // how long a pod waits for pre-votes of pods that may have more data
-	yieldFor      = 600 * time.Millisecond  // how long it then waits for such a pod to become a candidate
-	retryInterval = 100 * time.Millisecond  // between two pre-votes or vote requests
-	strayTime     = 2 * time.Second         // a server that was disconnected reconnects within a second
-	hangTimeout   = 10 * time.Second        // how long an election waits for a server that hangs, and may have writes that no other server has
+	fastHeartbeat = 50 * time.Millisecond  // between two heartbeats while the master waits for answers
+	removeAfter   = 800 * time.Millisecond // when a silent member is removed; before LeaseTime ends, so writes don't pause
+	fenceBefore   = 100 * time.Millisecond // how long before the end of the lease the server refuses writes
+	preVoteWait   = 200 * time.Millisecond // how long a pod waits for pre-votes of pods that may have more data
+	yieldFor      = 600 * time.Millisecond // how long it then waits for such a pod to become a candidate
+	retryInterval = 100 * time.Millisecond // between two pre-votes or vote requests
+	strayTime     = 2 * time.Second        // a server that was disconnected reconnects within a second
+	hangTimeout   = 10 * time.Second       // how long an election waits for a server that hangs, and may have writes that no other server has
 )

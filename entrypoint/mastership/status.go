@@ -41,6 +41,7 @@ type Status struct {
 	Source   string   `json:"source,omitempty"` // the external master that the data comes from
 	Copies   bool     `json:"copies,omitempty"` // the release follows Source, and has no master of its own
 	Loss     Loss     `json:"loss,omitzero"`    // as in Record
+	Restores bool     `json:"-"`                // the elected master does not hold the backup yet
 }
 
 // The states of a pod.
@@ -62,7 +63,7 @@ func (m *Machine) Status() Status {
 		Promised: m.record.Promised, Members: m.record.Members.Pods,
 		Source: m.record.Members.Source, Copies: m.followsExternal(), Loss: m.record.Loss,
 	}
-	if !m.restoring() {
+	if s.Restores = m.restoring(); !s.Restores {
 		s.Leader = m.leader
 	}
 	s.State, s.Reason = m.describe()

@@ -91,7 +91,7 @@ func TestRestoreWithLatePods(t *testing.T) {
 	}
 }
 
-// Nothing keeps a pod that has no data and knows no master: its next version may have the right values.
+// Nothing keeps a pod of a release that has no data yet: its next version may have the right values.
 func TestStopWithoutData(t *testing.T) {
 	t.Parallel()
 	store := release.RunStore(t)
@@ -105,12 +105,6 @@ func TestStopWithoutData(t *testing.T) {
 		}
 		return err
 	})
-	began := time.Now()
-	for _, p := range r.Pods() {
-		p.BeginTerminate()
-	}
-	for _, p := range r.Pods() {
-		require.Zero(t, p.WaitExit())
-	}
-	t.Log("all pods ended after", time.Since(began))
+	require.Zero(t, r.Replicas[0].Terminate())
+	require.Zero(t, r.Master.Terminate(), "the pod that was elected to restore the backup")
 }
