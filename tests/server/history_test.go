@@ -333,7 +333,12 @@ func (h *history) restore() {
 	h.write()
 }
 
-func (h *history) write() { h.load = confirmedLoad(h.r) }
+// write starts two slow writers, so that many histories can share the machine.
+func (h *history) write() {
+	options := writer.Defaults("")
+	options.Endpoint, options.Writers, options.Pause = h.r.Endpoint, 2, 30*time.Millisecond
+	h.load = h.r.LoadWith(options)
+}
 
 func (h *history) stopWriting() {
 	ledger := h.load.Stop()

@@ -142,7 +142,7 @@ func try(address, user, password string) error {
 
 func logIn(t *testing.T, address, user, password string) *resp.Conn {
 	t.Helper()
-	conn, err := resp.Dial(t.Context(), resp.Options{Addr: address, Username: user, Password: password})
+	conn, err := resp.Dial(t.Context(), resp.Options{Addr: address, Username: user, Password: password, Timeout: release.Patience})
 	require.NoError(t, err)
 	t.Cleanup(func() { conn.Close() })
 	return conn
