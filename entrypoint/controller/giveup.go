@@ -51,7 +51,7 @@ func (c *Controller) giveUp() {
 // remedy returns what an operator can do if a pod has waited for long.
 func (c *Controller) remedy(s *mastership.Status) string {
 	switch {
-	case c.Settings.Standalone() || s.State != mastership.StateWaiting || s.Copies || c.election.noMasterSince == 0 || c.now-c.election.noMasterSince < c.Settings.BootstrapWait:
+	case c.Settings.Standalone() || s.State != mastership.StateWaiting || s.Copies || s.Restores || c.election.noMasterSince == 0 || c.now-c.election.noMasterSince < c.Settings.BootstrapWait:
 		return ""
 	case !c.registry.listed:
 		return "; DNS does not know this pod: check the cluster's DNS and network policies"
