@@ -53,6 +53,8 @@ type history struct {
 	late *rand.Rand // for how late pods start
 	pods map[*release.Pod]*life
 	load *writer.Load
+	// store has the backups; nil before the first one. Each release that was restored reaches it at the same address.
+	store *release.Store
 	// ledgers are of earlier loads.
 	ledgers []*writer.Ledger
 }
@@ -313,8 +315,10 @@ func (h *history) runOtherArchitecture() {
 // naming the backup, so all that follows must not load it again.
 func (h *history) restore() {
 	h.stopWriting()
-	store := release.RunStore(h.t)
-	said, err := h.r.Backup(store.Beside(h.r))
+	if h.store == nil {
+		h.store = release.RunStore(h.t).Beside(h.r)
+	}
+	said, err := h.r.Backup(h.store)
 	require.NoError(h.t, err, said)
 	for p := range h.pods {
 		p.KillIfRunning()
@@ -326,7 +330,7 @@ func (h *history) restore() {
 	} else {
 		h.install(h.withOneMaster())
 	}
-	h.r.Options.Env = fromBackup(store.Beside(h.r))
+	h.r.Options.Env = fromBackup(h.store.Beside(h.r))
 	h.pass(h.upTo(2 * latest))
 	h.one().KillIfRunning()
 	h.settle()
