@@ -36,11 +36,11 @@ func Confirms(dataPods int) int { return max(1, (dataPods-1)/2) }
 // The lease depends on these times. The master counts from when it sent a heartbeat, and the
 // voter from when it received it, so the master's lease always ends first.
 //
-// A busy machine needs far less: see TestBusyMachine. But the lease has to outlast a heartbeat that TCP sends three times,
-// which takes 0.6 s.
+// One master on a busy machine needs far less: see TestBusyMachine. But a lease has to outlast a heartbeat that TCP sends three
+// times (0.6 s), and with shards four heartbeats. A shorter one needs more heartbeats, which cost each idle pod CPU.
 const (
-	HeartbeatInterval = 200 * time.Millisecond  // between two heartbeats
-	LeaseTime         = 1100 * time.Millisecond // how long an answer to a heartbeat binds the voter
+	HeartbeatInterval = 300 * time.Millisecond  // between two heartbeats
+	LeaseTime         = 1500 * time.Millisecond // how long an answer to a heartbeat binds the voter
 	Drift             = 50 * time.Millisecond   // clocks may run apart by 3 %
 	VoteTime          = time.Second             // how long a vote binds without a heartbeat: records are saved meanwhile
 )

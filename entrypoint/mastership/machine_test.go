@@ -191,7 +191,7 @@ func TestIsQuietWhileAllIsWell(t *testing.T) {
 	require.Equal(t, 3*LeaseTime, out.Wake, "it wakes when its promise ends")
 }
 
-// The master sends a heartbeat to each pod every 0.2 s, and nothing else.
+// The master sends a heartbeat to each pod every 0.3 s, and nothing else.
 func TestHeartbeats(t *testing.T) {
 	m := prompt{New(Config{Pod: "a", ID: 1, Home: "a", Failover: true, Confirm: 1}, Record{}, 0)}
 	now := LeaseTime
@@ -312,9 +312,9 @@ func TestNotesLoss(t *testing.T) {
 		ended  bool
 		want   Loss
 	}{
-		"the data of a later master is gone":        {own: term(1, "a"), served: served, id: 1, want: Loss{Master: "c", Since: 100, Until: 1002}},
+		"the data of a later master is gone":        {own: term(1, "a"), served: served, id: 1, want: Loss{Master: "c", Since: 100, Until: 1003}},
 		"this pod has it":                           {own: term(2, "c"), served: served, id: 1},
-		"nobody knows whether there was one":        {own: term(1, "a"), id: 5, want: Loss{Since: 900, Until: 1002}},
+		"nobody knows whether there was one":        {own: term(1, "a"), id: 5, want: Loss{Since: 900, Until: 1003}},
 		"this pod was the last to stop":             {own: term(1, "a"), id: 5, ended: true},
 		"the other pods have only restarted, as it": {own: term(1, "a"), id: 1},
 	} {
