@@ -126,6 +126,9 @@ func (b *registry) names() map[string]string {
 // resolve stores the result of a DNS survey, and returns the pods of the release.
 func (b *registry) resolve(s peer.Survey, leaving bool, volume func(pod string) bool) mastership.Pods {
 	b.byAddress = nil
+	if s.Partial && s.Previous == "" {
+		s.Previous = b.survey.Previous // a failed lookup does not show that those pods are gone
+	}
 	b.survey, b.listed = s, b.listed || s.Listed
 	// If DNS does not list this pod, it may not list the others yet either. Once this pod was told to stop, the whole
 	// release may also be gone.

@@ -115,6 +115,7 @@ func (d Directory) Survey(ctx context.Context) (Survey, error) {
 		if len(service.Addresses) > 0 {
 			s.Previous = service.Pod()
 		}
+		s.Partial = s.Partial || len(service.Addresses) == 0 && !service.Absent
 	}
 	known := map[string]bool{d.Address: true}
 	own := []string{d.Address}

@@ -127,6 +127,14 @@ func TestOwnNameFromTheHostsFileProvesNothing(t *testing.T) {
 	require.Equal(t, []Host{{Name: "v-replica-0.r", Absent: true}}, got)
 }
 
+// Pods of another architecture may still run.
+func TestFailedLookupOfAPreviousService(t *testing.T) {
+	nameserver(t, map[uint16]int{typeA: servFail, typeAAAA: servFail})
+	s, err := Directory{Previous: []string{"old.test"}}.Survey(t.Context())
+	require.NoError(t, err)
+	require.True(t, s.Partial)
+}
+
 // The kubelet knows the cluster's domain, and the values may name another.
 func TestPodsAreInTheClustersDomain(t *testing.T) {
 	const resolvConf = "search space.svc.k8s.example. svc.k8s.example k8s.example example.org\nnameserver 10.96.0.10\noptions ndots:5\n"
