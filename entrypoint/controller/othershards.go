@@ -97,7 +97,9 @@ func (c *Controller) reportShard() ShardReport {
 	var n ShardReport
 	target, now := c.machine.Target(), c.now
 	if e := c.master(target); e != nil && target.Until > now {
-		n.Term, n.Master, n.Left, n.Acks = target.Term, *e, target.Until-now, target.Acks
+		// The lease of a master without replicas has no end, until it gets some.
+		left := min(target.Until-now, mastership.LeaseTime-mastership.Drift)
+		n.Term, n.Master, n.Left, n.Acks = target.Term, *e, left, target.Acks
 		n.Master.Server = nil
 	}
 	return n
