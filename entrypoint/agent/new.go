@@ -29,6 +29,9 @@ func New(s settings.Settings, binary string, release engine.Release, children *p
 	}
 	a.discovery = peer.NewDiscovery(a.directory, log, func(found peer.Survey) { a.report(found) })
 	start := controller.Start{ID: rand.Uint64() | 1, Epoch: time.Now().Unix() - int64(clock.Now()/time.Second)}
+	if err := loadCreated(s.RunDir, &start.Created); err != nil {
+		log.Warn("can't note when this pod was created", "error", err)
+	}
 	if err := data.Load(a.backupFile(), &start.Backup); err != nil {
 		log.Warn("can't read the time of the last backup", "error", err)
 	}
@@ -55,6 +58,16 @@ func New(s settings.Settings, binary string, release engine.Release, children *p
 	})
 	a.controller = controller.New(controller.Options{Settings: s, Release: release, Log: log, Server: a.server, Workers: workers{a}}, start, clock.Now())
 	return a
+}
+
+// loadCreated sets when the pod's container first started. The run directory outlives a container, but not its pod.
+func loadCreated(runDir string, created *int64) error {
+	path := filepath.Join(runDir, "created.json")
+	if err := data.Load(path, created); err == nil && *created > 0 {
+		return nil
+	}
+	*created = time.Now().UnixMilli()
+	return data.Save(path, *created, data.Cached)
 }
 
 // NewWitness makes an agent that has a vote and no data.

@@ -25,7 +25,7 @@ func TestWitnessesLeaveNothingBehind(t *testing.T) {
 	before := runtime.NumGoroutine()
 	for range 3 {
 		w := NewWitness(settings.Settings{
-			Role: settings.Sentinel, PodName: "w-0", Master: "v-0", DataDir: dir, PeersFile: peers, HostsFile: os.DevNull, GracePeriod: time.Second,
+			Role: settings.Sentinel, PodName: "w-0", Master: "v-0", DataDir: dir, RunDir: dir, PeersFile: peers, HostsFile: os.DevNull, GracePeriod: time.Second,
 		}, slog.New(slog.DiscardHandler))
 		stopping, stop := context.WithCancel(t.Context())
 		stop()

@@ -11,6 +11,7 @@
 //	endpoint.go      points the write endpoint to the master
 //	sentinel.go      tells clients where the master is, in a Sentinel's pod
 //	leave.go         shuts the pod down
+//	replaced.go      keeps a pod that was deleted by force away from the others
 //	giveup.go        elects a master without the pods that are silent, in releases without failover
 //	external.go      follows an external master, until promote.go ends that
 //	othershards.go   what pods of other shards report, and one cluster of all servers
@@ -44,6 +45,7 @@ type Controller struct {
 	Options
 	snapshot atomic.Pointer[Snapshot]
 
+	created  int64         // see Start.Created
 	now      time.Duration // the time of the event that is being handled
 	wake     time.Duration // when the next Tick is due; 0: none is
 	machine  *mastership.Machine
@@ -82,8 +84,10 @@ type Start struct {
 	ID     uint64            // see mastership.Config
 	Epoch  int64
 	Last   int64
-	Backup backup.Record // the last one
-	Chosen backup.Chosen // the backup that is being restored
+	// Created is when the pod's container first started, in Unix milliseconds. It orders pods of the same name.
+	Created int64
+	Backup  backup.Record // the last one
+	Chosen  backup.Chosen // the backup that is being restored
 }
 
 // Server is this pod's server. No method waits for it: an Observed shows the result.
@@ -126,7 +130,7 @@ type Counters struct {
 
 // New returns the controller of a pod that starts at a time.
 func New(o Options, start Start, now time.Duration) *Controller {
-	c := &Controller{Options: o, now: now, observed: Observed{Status: &server.Status{}}, registry: newRegistry(o.Settings.PodName), backups: start.Backup}
+	c := &Controller{Options: o, created: start.Created, now: now, observed: Observed{Status: &server.Status{}}, registry: newRegistry(o.Settings.PodName), backups: start.Backup}
 	c.messages = messages{inFlight: map[string]int{}, silent: map[string]bool{}}
 	c.counters.Handovers = map[string]int{}
 	c.otherShards = map[string]*shardState{}

@@ -24,7 +24,7 @@ const (
 // leaving is the state of the pod's shutdown.
 type leaving struct {
 	deadline time.Duration // of the grace period; 0: the pod was not told to stop
-	unused   bool          // no pod needs this one: see neverUsed
+	unused   bool          // no pod needs this one: see neverUsed and leaveReplaced
 	exiting  bool          // the pod shuts down its server
 	code     int           // the exit code
 	over     bool          // nothing is left to do

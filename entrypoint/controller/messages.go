@@ -30,6 +30,7 @@ type Envelope struct {
 	Shrink   *cluster.Order       `json:"shrink,omitempty"`  // see cluster.Order
 	Repair   *server.Repair       `json:"repair,omitempty"`
 	HandOver string               `json:"handOver,omitempty"` // asks the master for a handover; in the answer: why it refuses
+	Replaced bool                 `json:"replaced,omitempty"` // in an answer: a later pod has the receiver's name
 	// Unreplicated carries scripts and settings of clients.
 	Unreplicated *unreplicated.Message `json:"unreplicated,omitempty"`
 	migrate.Message
@@ -40,6 +41,7 @@ type Envelope struct {
 type Peer struct {
 	Name    string `json:"name"`
 	Address string `json:"address"` // of its server, "host:port"
+	Created int64  `json:"created"` // see Start.Created
 	// Announced is "host:port" by which the servers of a sharded release name it to clients.
 	Announced string `json:"announced,omitempty"`
 	TLS       bool   `json:"tls,omitempty"` // the server accepts TLS
@@ -136,8 +138,11 @@ func (c *Controller) delivered(d Delivered) {
 
 // receive handles what another pod sent.
 func (c *Controller) receive(l Envelope) {
-	if l.Sender.Name == "" || l.Sender.Name == c.Settings.PodName {
+	if l.Sender.Name == "" || l.Sender.Name == c.Settings.PodName || c.registry.replaced(&l.Sender) {
 		return
+	}
+	if l.Replaced {
+		c.leaveReplaced(l.Sender.Name)
 	}
 	c.trust(&l.Sender)
 	c.registry.update(l.Sender)
@@ -153,7 +158,7 @@ func (c *Controller) reply(r Incoming) {
 	c.messages.replyTo, c.messages.replies = r.Sender.Name, nil
 	c.receive(r.Envelope)
 	c.messages.replyTo = ""
-	r.Answer <- Envelope{Sender: c.self(), Messages: c.messages.replies}
+	r.Answer <- Envelope{Sender: c.self(), Messages: c.messages.replies, Replaced: c.registry.replaced(&r.Sender)}
 }
 
 // node returns the id of the pod's server in the cluster.

@@ -23,6 +23,7 @@ type orders struct {
 	records int // how many records were to be saved
 	sent    []mastership.Message
 	desired server.Desired
+	stopped bool
 }
 
 func (o *orders) SaveRecord(mastership.Record, int) { o.records++ }

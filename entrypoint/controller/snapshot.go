@@ -149,7 +149,7 @@ func (c *Controller) compare(leader string) {
 // self is what this pod reports about itself to the others.
 func (c *Controller) self() Peer {
 	l := c.observed.Status
-	p := Peer{Name: c.Settings.PodName, Address: Address(c.Settings), Announced: Announced(c.Settings), Role: RoleOf(l), Term: c.status.Promised.Number, GaveUp: c.election.gaveUp, Leaving: c.leaving.requested(), ReadOnly: l.ReadOnly, Overflows: l.Overflows, Passwords: c.Settings.Password.Known(), Backup: c.backups, Restores: c.restore.name()}
+	p := Peer{Name: c.Settings.PodName, Address: Address(c.Settings), Created: c.created, Announced: Announced(c.Settings), Role: RoleOf(l), Term: c.status.Promised.Number, GaveUp: c.election.gaveUp, Leaving: c.leaving.requested(), ReadOnly: l.ReadOnly, Overflows: l.Overflows, Passwords: c.Settings.Password.Known(), Backup: c.backups, Restores: c.restore.name()}
 	if certs := c.Settings.TLS.Certs; certs != nil {
 		p.TLS, p.Certificates = c.Settings.Encrypts(), certs.Report()
 	}

@@ -1,0 +1,41 @@
+//go:build linux
+
+package controller
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
+)
+
+// A replica must not be sent to the old pod if the new one is master.
+func TestIgnoresAReplacedPod(t *testing.T) {
+	c, _ := newController(settings.Settings{Master: "a-0", Failover: true})
+	refuses := func(at time.Duration, p Peer) bool {
+		in := Incoming{Envelope{Sender: p}, make(chan Envelope, 1)}
+		c.Handle(at, in)
+		return (<-in.Answer).Replaced
+	}
+	old, next := Peer{Name: "b-0", Address: "10.0.0.2:6379", Created: 1}, Peer{Name: "b-0", Address: "10.0.0.3:6379", Created: 2}
+	require.False(t, refuses(time.Second, old))
+	require.False(t, refuses(time.Second, next))
+	require.True(t, refuses(2*time.Second, old))
+	require.Equal(t, "10.0.0.3", c.registry.ip("b-0"))
+
+	require.False(t, refuses(time.Second+rememberFor, old), "the clock of the other pod may have been ahead")
+	require.Equal(t, "10.0.0.2", c.registry.ip("b-0"))
+}
+
+func (o *orders) WithdrawVotes()     {}
+func (o *orders) Stop(time.Duration) { o.stopped = true }
+
+func TestReplacedPodLeaves(t *testing.T) {
+	c, o := newController(settings.Settings{Master: "a-0", Failover: true})
+	c.Handle(time.Second, Delivered{To: "b-0", Answer: Envelope{Sender: Peer{Name: "b-0"}}})
+	require.False(t, o.stopped)
+	c.Handle(time.Second, Delivered{To: "b-0", Answer: Envelope{Sender: Peer{Name: "b-0"}, Replaced: true}})
+	require.True(t, o.stopped)
+}
