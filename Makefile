@@ -34,9 +34,8 @@ test:
 bench:
 	@go -C ci run ./test bench
 
-# Without HTTP/2, which probes and peers do not speak, it is half a megabyte smaller, and
-# another half without inlining, except in what a client's command passes.
-SMALL := -tags nethttpomithttp2 $(addprefix -gcflags=,all=-l runtime/...= internal/...= sync/...= syscall= bytes= $(MODULE)/entrypoint/endpoint/...=)
+# Without inlining, except in what a client's command passes, it is half a megabyte smaller.
+SMALL := $(addprefix -gcflags=,all=-l runtime/...= internal/...= sync/...= syscall= bytes= $(MODULE)/entrypoint/endpoint/...=)
 BINARY ?= bin/entrypoint
 entrypoint: jobs
 	$(STATIC) $(SMALL) -ldflags '-s -w -X $(MODULE)/entrypoint/cli.version=$(VERSION)' -o $(BINARY) ./entrypoint

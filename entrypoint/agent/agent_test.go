@@ -4,13 +4,11 @@ package agent
 
 import (
 	"context"
-	"crypto/tls"
 	"errors"
 	"fmt"
 	"io"
 	"log/slog"
 	"net"
-	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
@@ -26,7 +24,7 @@ import (
 	"github.com/helm-valkey/helm-valkey/entrypoint/engine"
 	"github.com/helm-valkey/helm-valkey/entrypoint/engine/enginetest"
 	"github.com/helm-valkey/helm-valkey/entrypoint/migrate"
-	"github.com/helm-valkey/helm-valkey/entrypoint/peer"
+	"github.com/helm-valkey/helm-valkey/entrypoint/port"
 	"github.com/helm-valkey/helm-valkey/entrypoint/process"
 	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
 )
@@ -106,9 +104,7 @@ func start(t *testing.T, s settings.Settings) *pod {
 	stopping, stop := context.WithCancel(ctx)
 	p := &pod{Agent: New(s, binary, engine.Release{Engine: engine.Valkey, Major: 9, Minor: 1, Patch: 2}, &process.Children{}, log, out), ip: s.PodIP, stop: stop, code: make(chan int, 1)}
 	require.NoError(t, p.Listen(ctx))
-	listener, err := net.Listen("tcp", net.JoinHostPort(s.PodIP, "9122"))
-	require.NoError(t, err)
-	go http.Serve(tls.NewListener(listener, peer.Encryption()), p.PeerHandler())
+	require.NoError(t, port.Serve(ctx, net.JoinHostPort(s.PodIP, "9122"), log, p.PeerHandler()))
 	go func() { p.code <- p.Run(stopping) }()
 	t.Cleanup(func() {
 		p.server.Signal(9)

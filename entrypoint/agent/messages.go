@@ -3,14 +3,13 @@
 package agent
 
 import (
-	"net/http"
-
 	"github.com/helm-valkey/helm-valkey/entrypoint/controller"
 	"github.com/helm-valkey/helm-valkey/entrypoint/peer"
+	"github.com/helm-valkey/helm-valkey/entrypoint/port"
 )
 
 // PeerHandler serves requests from other pods and from operators' commands.
-func (a *Agent) PeerHandler() http.Handler {
+func (a *Agent) PeerHandler() port.Handler {
 	return peer.Sessions(a.key, func(l controller.Envelope) any {
 		if l.Promote != nil {
 			return a.promote(*l.Promote)

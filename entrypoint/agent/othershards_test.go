@@ -3,26 +3,22 @@
 package agent
 
 import (
-	"crypto/tls"
-	"net"
-	"net/http/httptest"
 	"testing"
 	"time"
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/controller"
 	"github.com/helm-valkey/helm-valkey/entrypoint/engine/enginetest"
 	"github.com/helm-valkey/helm-valkey/entrypoint/peer"
+	"github.com/helm-valkey/helm-valkey/entrypoint/port/porttest"
 )
 
 // answeringPod returns a sender to a pod that answers queries.
 func answeringPod(t *testing.T) *peer.Sender {
 	t.Helper()
 	key := peer.NewKey("a", func() []string { return []string{"secret"} })
-	server := httptest.NewUnstartedServer(peer.Sessions(key, func(controller.Envelope) any { return controller.Envelope{Report: &controller.ShardReport{}} }))
-	server.Listener = tls.NewListener(server.Listener, peer.Encryption())
-	server.Start()
-	t.Cleanup(server.Close)
-	return peer.NewSender(peer.NewClient(key, server.Listener.Addr().(*net.TCPAddr).Port))
+	return peer.NewSender(peer.NewClient(key, porttest.Serve(t, peer.Sessions(key, func(controller.Envelope) any {
+		return controller.Envelope{Report: &controller.ShardReport{}}
+	}))))
 }
 
 // Unreachable pods don't delay the reports of other shards.

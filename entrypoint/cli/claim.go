@@ -6,7 +6,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"net/http"
+	"net"
 	"os"
 	"path/filepath"
 	"strings"
@@ -25,15 +25,15 @@ import (
 type claim struct {
 	settings settings.Settings
 	log      *slog.Logger
-	handler  atomic.Pointer[http.Handler]
+	pages    atomic.Pointer[web.Pages]
 }
 
 // claimData serves the pod's HTTP port until ctx ends, and waits until no other process uses the data directory. If children
 // is nil, the caller must exit with code.
 func claimData(ctx, stopping context.Context, s settings.Settings, log *slog.Logger) (c *claim, children *process.Children, code int) {
 	c = &claim{settings: s, log: log}
-	c.serve(web.Blocked(s.PodName, "starting"))
-	if err := port.Serve(ctx, s.HTTPAddress, nil, c, log); err != nil {
+	c.pages.Store(web.Blocked(s.PodName, "starting"))
+	if err := port.Serve(ctx, s.HTTPAddress, log, func(conn net.Conn, _ func()) { c.pages.Load().Serve(conn) }); err != nil {
 		log.Error("can't serve probes", "address", s.HTTPAddress, "error", err)
 		return c, nil, exit.Failure
 	}
@@ -45,12 +45,6 @@ func claimData(ctx, stopping context.Context, s settings.Settings, log *slog.Log
 		return c, nil, exit.OK // told to stop
 	}
 	return c, &process.Children{Held: lock}, exit.OK
-}
-
-func (c *claim) serve(h http.Handler) { c.handler.Store(&h) }
-
-func (c *claim) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	(*c.handler.Load()).ServeHTTP(w, r)
 }
 
 // lock returns the file whose lock keeps others from the data directory, or nil if the file system has no locks. An old
@@ -96,7 +90,7 @@ func (c *claim) retry(stopping context.Context, try func() error) error {
 		if err.Error() != last {
 			last = err.Error()
 			c.log.Warn("this pod can't start yet", "reason", last)
-			c.serve(web.Blocked(c.settings.PodName, last))
+			c.pages.Store(web.Blocked(c.settings.PodName, last))
 		}
 		select {
 		case <-stopping.Done():

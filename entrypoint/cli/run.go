@@ -14,7 +14,6 @@ import (
 	"github.com/helm-valkey/helm-valkey/entrypoint/agent"
 	"github.com/helm-valkey/helm-valkey/entrypoint/engine"
 	"github.com/helm-valkey/helm-valkey/entrypoint/exit"
-	"github.com/helm-valkey/helm-valkey/entrypoint/peer"
 	"github.com/helm-valkey/helm-valkey/entrypoint/port"
 	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
 	"github.com/helm-valkey/helm-valkey/entrypoint/web"
@@ -55,9 +54,9 @@ func run(ctx context.Context, environ []string, stdout, stderr io.Writer) int {
 		return code
 	}
 	var a *agent.Agent
-	handler := web.Handler
+	pages := web.Pod
 	if s.Role == settings.Sentinel {
-		a, handler = agent.NewSentinel(s, release, log), web.Sentinel
+		a, pages = agent.NewSentinel(s, release, log), web.Sentinel
 	} else {
 		a = agent.New(s, path, release, children, log, output)
 	}
@@ -65,8 +64,8 @@ func run(ctx context.Context, environ []string, stdout, stderr io.Writer) int {
 		log.Error("can't serve clients", "error", err)
 		return exit.Failure
 	}
-	claim.serve(handler(a))
-	if err := port.Serve(ctx, s.ControlAddress, peer.Encryption(), a.PeerHandler(), log); err != nil {
+	claim.pages.Store(pages(a))
+	if err := port.Serve(ctx, s.ControlAddress, log, a.PeerHandler()); err != nil {
 		log.Error("can't serve peers", "address", s.ControlAddress, "error", err)
 		return exit.Failure
 	}

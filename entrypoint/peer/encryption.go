@@ -1,6 +1,7 @@
 package peer
 
 import (
+	"context"
 	"crypto/ed25519"
 	"crypto/rand"
 	"crypto/tls"
@@ -10,10 +11,10 @@ import (
 	"sync"
 )
 
-// Encryption returns the TLS configuration of the control port. Each process makes its own
+// serverConfig returns the TLS configuration of the control port. Each process makes its own
 // certificate, which is never checked, issued or renewed. Instead, both sides prove that they belong
-// to the release by signing the connection: see binding.
-func Encryption() *tls.Config {
+// to the release by signing the connection: see handshake.
+func serverConfig() *tls.Config {
 	own := sync.OnceValues(certificate)
 	return &tls.Config{
 		MinVersion: tls.VersionTLS13, SessionTicketsDisabled: true,
@@ -34,10 +35,14 @@ func certificate() (*tls.Certificate, error) {
 	return &tls.Certificate{Certificate: [][]byte{raw}, PrivateKey: private}, nil
 }
 
-// binding returns a secret that only the two ends of a connection share. A man in the middle has two
-// connections with different secrets, so the signature of one does not work for the other.
-func binding(c *tls.ConnectionState) (string, error) {
-	secret, err := c.ExportKeyingMaterial("EXPORTER-entrypoint-control", nil, 32)
+// handshake does the TLS handshake, and returns a secret that only the two ends of the connection share. A man in the middle
+// has two connections with different secrets, so the signature of one does not work for the other.
+func handshake(ctx context.Context, conn *tls.Conn) (string, error) {
+	if err := conn.HandshakeContext(ctx); err != nil {
+		return "", err
+	}
+	state := conn.ConnectionState()
+	secret, err := state.ExportKeyingMaterial("EXPORTER-entrypoint-control", nil, 32)
 	if err != nil {
 		return "", fmt.Errorf("bind to a connection: %w", err)
 	}

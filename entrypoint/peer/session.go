@@ -11,24 +11,30 @@ import (
 	"fmt"
 	"io"
 	"net"
-	"net/http"
 	"slices"
 	"time"
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/port"
 )
 
-// Session is a connection for requests from one pod to another. It begins as an HTTP request in which both sides sign the
-// connection. After that, a message costs a fraction of an HTTP request: pods exchange several per second.
+// Session is a TLS connection for requests from one pod to another. First both sides sign the connection with the
+// release's key: the client, then the server. After that, each request and each answer is JSON with its length in front.
 type Session struct {
-	conn   net.Conn
+	conn   *tls.Conn
 	reader *bufio.Reader
 }
 
+func newSession(conn *tls.Conn) *Session {
+	return &Session{conn: conn, reader: bufio.NewReaderSize(conn, 1024)}
+}
+
+// What the two sides sign. It differs, so that a server can't answer with the client's own signature.
 const (
-	sessionPath     = "/v2/session"
-	protocol        = "entrypoint"
-	headerSignature = "X-Entrypoint-Signature"
+	byClient = "session"
+	byServer = "accepted"
+)
+
+const (
 	// maxValue is more than any message needs.
 	maxValue = 256 << 10
 	// dialTimeout is short, so that an isolated pod is found soon.
@@ -79,39 +85,57 @@ func (c *Client) open(ctx context.Context, ip string, key secret) (*Session, err
 	if err != nil {
 		return nil, fmt.Errorf("connect to a peer: %w", err)
 	}
-	conn := tls.Client(raw, &tls.Config{MinVersion: tls.VersionTLS13, InsecureSkipVerify: true})
-	s := &Session{conn: conn, reader: bufio.NewReaderSize(conn, 1024)}
-	err = conn.HandshakeContext(ctx)
-	if err == nil {
-		err = s.authenticate(ctx, ip, key, conn.ConnectionState())
-	}
-	if err != nil {
+	s := newSession(tls.Client(raw, &tls.Config{MinVersion: tls.VersionTLS13, InsecureSkipVerify: true}))
+	if err := s.authenticate(ctx, key); err != nil {
 		raw.Close()
 		return nil, fmt.Errorf("connect to peer %s: %w", ip, err)
 	}
 	return s, nil
 }
 
-func (s *Session) authenticate(ctx context.Context, ip string, key secret, state tls.ConnectionState) error {
-	bound, err := binding(&state)
+// authenticate is the client's side of the start of a session.
+func (s *Session) authenticate(ctx context.Context, key secret) error {
+	bound, err := handshake(ctx, s.conn)
 	if err != nil {
 		return err
 	}
 	s.setDeadline(ctx)
-	request := "GET " + sessionPath + " HTTP/1.1\r\nHost: " + ip + "\r\nConnection: Upgrade\r\nUpgrade: " + protocol + "\r\n" +
-		headerSignature + ": " + key.sign("session", bound) + "\r\n\r\n"
-	if _, err := io.WriteString(s.conn, request); err != nil {
+	if _, err := s.conn.Write(key.sign(byClient, bound)); err != nil {
 		return err
 	}
-	response, err := http.ReadResponse(s.reader, nil)
+	signature, err := s.readSignature()
+	if err == nil && !key.verify(signature, byServer, bound) {
+		err = ErrForeign
+	}
+	return err
+}
+
+// accept is the server's side. It returns the key that the client has, or nil. A client without a valid one gets an invalid
+// signature: so it knows that it was refused, and tries its next key.
+func (s *Session) accept(keys []secret) secret {
+	bound, err := handshake(context.Background(), s.conn)
 	if err != nil {
-		return err
+		return nil
 	}
-	defer response.Body.Close()
-	if response.StatusCode != http.StatusSwitchingProtocols || !key.verify(response.Header.Get(headerSignature), "accepted", bound) {
-		return fmt.Errorf("status %d: %w", response.StatusCode, ErrForeign)
+	signature, err := s.readSignature()
+	if err != nil {
+		return nil
 	}
+	// If a write fails, so does the next read.
+	for _, key := range keys {
+		if key.verify(signature, byClient, bound) {
+			_, _ = s.conn.Write(key.sign(byServer, bound))
+			return key
+		}
+	}
+	_, _ = s.conn.Write(make([]byte, signatureLength))
 	return nil
+}
+
+func (s *Session) readSignature() ([]byte, error) {
+	signature := make([]byte, signatureLength)
+	_, err := io.ReadFull(s.reader, signature)
+	return signature, err
 }
 
 func (s *Session) setDeadline(ctx context.Context) {
@@ -165,39 +189,21 @@ func (s *Session) read(value any) error {
 	return nil
 }
 
-// Sessions serves sessions over Encryption. Answer handles each request, and returns the answer, or nil to end the
-// session.
-func Sessions[T any](key Key, answer func(T) any) http.Handler {
-	mux := http.NewServeMux()
-	mux.HandleFunc("GET "+sessionPath, func(w http.ResponseWriter, r *http.Request) {
-		bound, err := binding(r.TLS)
-		if err != nil {
-			http.Error(w, err.Error(), http.StatusBadRequest)
+// Sessions serves sessions. Answer handles each request, and returns the answer, or nil to end the session.
+func Sessions[T any](key Key, answer func(T) any) port.Handler {
+	config := serverConfig()
+	return func(conn net.Conn, keep func()) {
+		s := newSession(tls.Server(conn, config))
+		used := s.accept(key.secrets())
+		if used == nil {
 			return
 		}
-		secrets := key.secrets()
-		known := slices.IndexFunc(secrets, func(s secret) bool { return s.verify(r.Header.Get(headerSignature), "session", bound) })
-		if known < 0 {
-			http.Error(w, ErrForeign.Error(), http.StatusForbidden)
-			return
-		}
-		port.Keep(w, r)
-		conn, buffer, err := http.NewResponseController(w).Hijack()
-		if err != nil {
-			return
-		}
-		defer conn.Close()
-		accepted := "HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: " + protocol + "\r\n" +
-			headerSignature + ": " + secrets[known].sign("accepted", bound) + "\r\n\r\n"
-		if _, err := io.WriteString(conn, accepted); err != nil {
-			return
-		}
+		keep()
 		valid := func() bool {
-			return slices.ContainsFunc(key.secrets(), func(s secret) bool { return bytes.Equal(s, secrets[known]) })
+			return slices.ContainsFunc(key.secrets(), func(s secret) bool { return bytes.Equal(s, used) })
 		}
-		serveSession(&Session{conn: conn, reader: buffer.Reader}, valid, answer)
-	})
-	return mux
+		serveSession(s, valid, answer)
+	}
 }
 
 // idleFor is how long a session may be idle.

@@ -5,33 +5,23 @@ import (
 	"crypto/tls"
 	"io"
 	"net"
-	"net/http"
-	"net/http/httptest"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/helm-valkey/helm-valkey/entrypoint/port/porttest"
 )
 
 func serveSessions(t *testing.T, key Key) (port int) {
 	t.Helper()
-	return serve(t, Sessions(key, func(n int) any {
+	return porttest.Serve(t, Sessions(key, func(n int) any {
 		if n < 0 {
 			return nil
 		}
 		return n + 1
 	}))
-}
-
-func serve(t *testing.T, h http.Handler) (port int) {
-	t.Helper()
-	server := httptest.NewUnstartedServer(h)
-	port = server.Listener.Addr().(*net.TCPAddr).Port
-	server.Listener = tls.NewListener(server.Listener, Encryption())
-	server.Start()
-	t.Cleanup(server.Close)
-	return port
 }
 
 func TestSession(t *testing.T) {
@@ -71,21 +61,42 @@ func TestSessionWithAnotherKey(t *testing.T) {
 	port := serveSessions(t, NewKey("test/v", only("secret")))
 	for _, key := range []Key{NewKey("test/v", only("another")), NewKey("other/v", only("secret"))} {
 		_, err := NewClient(key, port).Open(t.Context(), "127.0.0.1")
-		require.ErrorContains(t, err, "403")
+		require.ErrorIs(t, err, ErrForeign)
 	}
-	_, err := NewClient(NewKey("test/v", only("secret")), serve(t, http.NotFoundHandler())).Open(t.Context(), "127.0.0.1")
+}
+
+// A server without the key answers with the client's own signature.
+func TestSessionWithAnEcho(t *testing.T) {
+	port := porttest.Serve(t, func(conn net.Conn, _ func()) {
+		encrypted := tls.Server(conn, serverConfig())
+		_, _ = io.Copy(encrypted, encrypted)
+	})
+	_, err := NewClient(NewKey("test/v", only("secret")), port).Open(t.Context(), "127.0.0.1")
 	require.ErrorIs(t, err, ErrForeign)
-	// It agrees to everything, without a signature.
-	gullible := http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusSwitchingProtocols) })
-	_, err = NewClient(NewKey("test/v", only("secret")), serve(t, gullible)).Open(t.Context(), "127.0.0.1")
-	require.ErrorIs(t, err, ErrForeign)
+}
+
+// A client without the key ignores the refusal. It gets no answer, and its connection is not exempt from the limit.
+func TestRequestAfterRefusal(t *testing.T) {
+	var served atomic.Bool
+	handle := Sessions(NewKey("test/v", only("secret")), func(int) any {
+		served.Store(true)
+		return 1
+	})
+	port := porttest.Serve(t, func(conn net.Conn, _ func()) { handle(conn, func() { served.Store(true) }) })
+	conn, err := tls.Dial("tcp", (&net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: port}).String(), &tls.Config{InsecureSkipVerify: true})
+	require.NoError(t, err)
+	s := newSession(conn)
+	defer s.Close()
+	require.ErrorIs(t, s.authenticate(t.Context(), secret("another")), ErrForeign)
+	require.Error(t, s.Ask(t.Context(), 1, new(int)))
+	require.False(t, served.Load())
 }
 
 // Somebody between two peers passes on all that they say, and so each one's signature.
 func TestSessionThroughSomebodyElse(t *testing.T) {
 	key := NewKey("test/v", only("secret"))
 	port := serveSessions(t, key)
-	between, err := tls.Listen("tcp", "127.0.0.1:0", Encryption())
+	between, err := tls.Listen("tcp", "127.0.0.1:0", serverConfig())
 	require.NoError(t, err)
 	defer between.Close()
 	go func() {

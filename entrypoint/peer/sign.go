@@ -3,9 +3,7 @@ package peer
 import (
 	"crypto/hmac"
 	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
-	"strings"
 )
 
 // Key proves to a peer that a pod belongs to the release. It is derived from a secret that only the release's pods
@@ -33,16 +31,18 @@ func (k Key) secrets() (all []secret) {
 	return all
 }
 
-// sign returns the signature of parts in hexadecimal. It includes the length of each part, so different lists of parts
+const signatureLength = sha256.Size
+
+// sign returns the signature of parts. It includes the length of each part, so different lists of parts
 // have different signatures.
-func (k secret) sign(parts ...string) string {
+func (k secret) sign(parts ...string) []byte {
 	mac := hmac.New(sha256.New, k)
 	for _, part := range parts {
 		fmt.Fprintf(mac, "%d:%s", len(part), part)
 	}
-	return hex.EncodeToString(mac.Sum(nil))
+	return mac.Sum(nil)
 }
 
-func (k secret) verify(signature string, parts ...string) bool {
-	return hmac.Equal([]byte(strings.ToLower(signature)), []byte(k.sign(parts...)))
+func (k secret) verify(signature []byte, parts ...string) bool {
+	return hmac.Equal(signature, k.sign(parts...))
 }

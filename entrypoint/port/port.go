@@ -1,16 +1,15 @@
-// Package port serves HTTP on the pod's ports, which may be open to the whole Kubernetes cluster. It limits the number and
-// the size of connections, because the process shares a memory limit with the server. Idle connections can't block others.
+// Package port accepts connections on the pod's ports, which may be open to the whole Kubernetes cluster. It limits their
+// number, because the process shares a memory limit with the server. Idle connections can't block others.
 package port
 
 import (
 	"context"
-	"crypto/tls"
 	"errors"
 	"fmt"
 	"log/slog"
 	"net"
-	"net/http"
 	"net/netip"
+	"runtime/debug"
 	"slices"
 	"sync"
 	"time"
@@ -19,49 +18,61 @@ import (
 const (
 	// maxConnections is many times what kubelets, scrapers and peers use at once.
 	maxConnections = 100
-	maxHeader      = 4 << 10
-	// requestTimeout bounds reading a request, and then answering it.
-	requestTimeout = 10 * time.Second
-	idleTimeout    = 60 * time.Second
+	// timeout is how long a connection may last, unless its handler keeps it.
+	timeout = 10 * time.Second
+	// retryAccept is the pause after an error, such as a lack of file descriptors.
+	retryAccept = 100 * time.Millisecond
 )
 
-// Serve listens at an address and serves h there until ctx ends: with TLS, or without if config
-// is nil. It returns once it listens.
-func Serve(ctx context.Context, address string, config *tls.Config, h http.Handler, log *slog.Logger) error {
+// Accept listens at an address, and passes each connection to accepted, which must not block. It returns once it listens,
+// and accepts connections until ctx ends.
+func Accept(ctx context.Context, address string, log *slog.Logger, accepted func(net.Conn)) error {
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", address)
 	if err != nil {
 		return fmt.Errorf("listen: %w", err)
 	}
-	if config != nil {
-		listener = tls.NewListener(listener, config)
-	}
-	open := &connections{hosts: map[netip.Addr]int{}}
-	server := &http.Server{
-		Handler:        h,
-		ReadTimeout:    requestTimeout,
-		WriteTimeout:   requestTimeout,
-		IdleTimeout:    idleTimeout,
-		MaxHeaderBytes: maxHeader,
-		ErrorLog:       slog.NewLogLogger(log.Handler(), slog.LevelDebug),
-		ConnContext: func(ctx context.Context, c net.Conn) context.Context {
-			return context.WithValue(ctx, keep{}, func() { open.remove(c) })
-		},
-		ConnState: func(c net.Conn, state http.ConnState) {
-			switch state {
-			case http.StateNew:
-				open.add(c)
-			case http.StateClosed:
-				open.remove(c)
-			}
-		},
-	}
+	context.AfterFunc(ctx, func() { listener.Close() })
 	go func() {
-		if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
-			log.Error("the HTTP server ended", "address", address, "error", err)
+		for {
+			switch conn, err := listener.Accept(); {
+			case err == nil:
+				accepted(conn)
+			case errors.Is(err, net.ErrClosed):
+				return
+			default:
+				log.Warn("can't accept a connection", "address", address, "error", err)
+				time.Sleep(retryAccept)
+			}
 		}
 	}()
-	context.AfterFunc(ctx, func() { _ = server.Close() })
 	return nil
+}
+
+// Handler serves a connection, which is closed when it returns. Keep exempts the connection from the limit and the timeout:
+// call it only for authenticated clients.
+type Handler func(conn net.Conn, keep func())
+
+// Serve is Accept with the limit. It runs the handler in a goroutine for each connection.
+func Serve(ctx context.Context, address string, log *slog.Logger, handle Handler) error {
+	open := &connections{hosts: map[netip.Addr]int{}}
+	return Accept(ctx, address, log, func(conn net.Conn) {
+		_ = conn.SetDeadline(time.Now().Add(timeout))
+		open.add(conn)
+		go func() {
+			defer conn.Close()
+			defer open.remove(conn)
+			defer func() {
+				// The server would end with this process, without saving.
+				if cause := recover(); cause != nil {
+					log.Error("panic while serving a connection", "address", address, "cause", cause, "stack", string(debug.Stack()))
+				}
+			}()
+			handle(conn, func() {
+				open.remove(conn)
+				_ = conn.SetDeadline(time.Time{})
+			})
+		}()
+	})
 }
 
 // connections are the open connections of a port, oldest first. If there are too many, the oldest one is closed: a normal
@@ -96,7 +107,7 @@ func (o *connections) add(c net.Conn) {
 		}
 	}
 	i := max(0, slices.IndexFunc(o.list, func(c connection) bool { return c.host == worst }))
-	abort(o.list[i].Conn)
+	o.list[i].Close()
 	o.drop(i)
 }
 
@@ -108,33 +119,10 @@ func (o *connections) drop(i int) {
 	o.list = slices.Delete(o.list, i, i+1)
 }
 
-// abort closes a connection without TLS's closing message: sending that may block.
-func abort(c net.Conn) {
-	if encrypted, ok := c.(*tls.Conn); ok {
-		c = encrypted.NetConn()
-	}
-	_ = c.Close()
-}
-
 func (o *connections) remove(c net.Conn) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if i := slices.IndexFunc(o.list, func(other connection) bool { return other.Conn == c }); i >= 0 {
 		o.drop(i)
 	}
-}
-
-// keep is the context key of the function that exempts a connection from the limit.
-type keep struct{}
-
-// Keep lets a request take as long as it needs, and exempts its connection from the limit.
-// Use it only for authenticated clients.
-func Keep(w http.ResponseWriter, r *http.Request) {
-	if exempt, ok := r.Context().Value(keep{}).(func()); ok {
-		exempt()
-	}
-	// Without deadlines there are none to lift.
-	control := http.NewResponseController(w)
-	_ = control.SetReadDeadline(time.Time{})
-	_ = control.SetWriteDeadline(time.Time{})
 }

@@ -1,29 +1,27 @@
 package port
 
 import (
+	"bufio"
 	"context"
-	"crypto/tls"
 	"io"
 	"log/slog"
 	"net"
-	"net/http"
 	"os"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
-
-	"github.com/helm-valkey/helm-valkey/entrypoint/certs/certstest"
 )
 
 // serve serves h at a free port until the test ends.
-func serve(t *testing.T, config *tls.Config, h http.Handler) (address string) {
+func serve(t *testing.T, h Handler) (address string) {
 	t.Helper()
 	free, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	address = free.Addr().String()
 	require.NoError(t, free.Close())
-	require.NoError(t, Serve(t.Context(), address, config, h, slog.New(slog.DiscardHandler)))
+	require.NoError(t, Serve(t.Context(), address, slog.New(slog.DiscardHandler), h))
 	return address
 }
 
@@ -41,59 +39,65 @@ func hold(t *testing.T, address, text string, n int) []net.Conn {
 	return held
 }
 
-func get(ctx context.Context, url string) error {
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
+// echo answers a line with the same line.
+func echo(conn net.Conn, _ func()) {
+	if line, err := bufio.NewReader(conn).ReadString('\n'); err == nil {
+		_, _ = io.WriteString(conn, line)
+	}
+}
+
+// ask sends a line, and waits for the answer.
+func ask(address string) error {
+	conn, err := net.Dial("tcp", address)
 	if err != nil {
 		return err
 	}
-	transport := &http.Transport{DisableKeepAlives: true, TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}
-	response, err := transport.RoundTrip(request)
-	if err != nil {
+	defer conn.Close()
+	if _, err := io.WriteString(conn, "hello\n"); err != nil {
 		return err
 	}
-	return response.Body.Close()
+	_, err = bufio.NewReader(conn).ReadString('\n')
+	return err
 }
 
 func TestHeldConnections(t *testing.T) {
-	pair, err := tls.X509KeyPair(certstest.New("test").Pair("port", time.Hour))
-	require.NoError(t, err)
-	encrypted := &tls.Config{Certificates: []tls.Certificate{pair}}
-	tests := []struct {
-		name, text string
-		config     *tls.Config
-	}{
-		{"silent", "", nil},
-		{"half a request", "GET / HTTP/1.1\r\n", nil},
-		{"waiting for an answer", "GET /hang HTTP/1.1\r\nHost: a\r\n\r\n", nil},
-		{"silent, TLS", "", encrypted},
-		{"half a handshake", "\x16\x03\x01\x02\x00", encrypted},
-	}
-	for _, tt := range tests {
-		t.Run(tt.name, func(t *testing.T) {
-			address := serve(t, tt.config, http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
-				if r.URL.Path == "/hang" {
-					<-r.Context().Done()
+	for name, text := range map[string]string{"silent": "", "half a request": "hel", "waiting for an answer": "hello\n"} {
+		t.Run(name, func(t *testing.T) {
+			var last atomic.Bool
+			address := serve(t, func(conn net.Conn, _ func()) {
+				if _, err := bufio.NewReader(conn).ReadString('\n'); err == nil && last.Load() {
+					_, _ = io.WriteString(conn, "\n")
 				}
-			}))
-			held := hold(t, address, tt.text, 3*maxConnections)
-			ctx, cancel := context.WithTimeout(t.Context(), requestTimeout/2)
-			defer cancel()
-			scheme := "http://"
-			if tt.config != nil {
-				scheme = "https://"
-			}
-			require.NoError(t, get(ctx, scheme+address))
-			require.NoError(t, held[0].SetReadDeadline(time.Now().Add(requestTimeout/2)))
-			_, err := held[0].Read(make([]byte, 1))
+				<-t.Context().Done() // so only the limit closes a connection
+			})
+			held := hold(t, address, text, 3*maxConnections)
+			require.NoError(t, held[0].SetReadDeadline(time.Now().Add(time.Minute)))
+			_, err := io.ReadAll(held[0])
 			require.NotErrorIs(t, err, os.ErrDeadlineExceeded, "the oldest connection is still open")
-			require.Error(t, err)
+			last.Store(true)
+			require.NoError(t, ask(address))
 		})
 	}
 }
 
+func TestPanicEndsOnlyItsConnection(t *testing.T) {
+	var panicked atomic.Bool
+	address := serve(t, func(conn net.Conn, keep func()) {
+		if !panicked.Swap(true) {
+			panic("a bug")
+		}
+		echo(conn, keep)
+	})
+	require.Error(t, ask(address))
+	require.NoError(t, ask(address))
+}
+
 // One host opens connections as fast as it can. Others, such as the kubelet, get their answers.
 func TestFloodFromOneHost(t *testing.T) {
-	address := serve(t, nil, http.HandlerFunc(func(http.ResponseWriter, *http.Request) { time.Sleep(50 * time.Millisecond) }))
+	address := serve(t, func(conn net.Conn, keep func()) {
+		time.Sleep(50 * time.Millisecond)
+		echo(conn, keep)
+	})
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
 	for range 4 {
@@ -107,28 +111,32 @@ func TestFloodFromOneHost(t *testing.T) {
 		}()
 	}
 	for range 20 {
-		require.NoError(t, get(t.Context(), "http://"+address))
+		require.NoError(t, ask(address))
 	}
 }
 
-// A request that is kept outlives the timeouts and any number of newer connections.
+// A connection that is kept outlives any number of newer ones, and the timeout, which ends all others.
 func TestKeep(t *testing.T) {
 	t.Parallel()
-	began, end := make(chan struct{}), make(chan struct{})
-	address := serve(t, nil, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		Keep(w, r)
-		close(began)
-		select {
-		case <-r.Context().Done():
-			t.Error("the request was cut off")
-		case <-end:
+	kept := make(chan struct{})
+	var began atomic.Bool
+	address := serve(t, func(conn net.Conn, keep func()) {
+		if !began.Swap(true) {
+			keep()
+			close(kept)
 		}
-	}))
-	answer := make(chan error, 1)
-	go func() { answer <- get(t.Context(), "http://"+address) }()
-	<-began
-	hold(t, address, "", 3*maxConnections)
-	time.Sleep(requestTimeout + time.Second)
-	close(end)
-	require.NoError(t, <-answer)
+		echo(conn, keep)
+	})
+	conn := hold(t, address, "", 1)[0]
+	<-kept
+	others := hold(t, address, "", 3*maxConnections)
+	newest := others[len(others)-1]
+	require.NoError(t, newest.SetReadDeadline(time.Now().Add(timeout+time.Minute)))
+	_, err := newest.Read(make([]byte, 1))
+	require.ErrorIs(t, err, io.EOF)
+	_, err = io.WriteString(conn, "hello\n")
+	require.NoError(t, err)
+	answer, err := io.ReadAll(conn)
+	require.NoError(t, err)
+	require.Equal(t, "hello\n", string(answer))
 }

@@ -4,14 +4,14 @@ import (
 	"context"
 	"crypto/tls"
 	"crypto/x509"
-	"errors"
-	"fmt"
 	"log/slog"
 	"net"
 	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/helm-valkey/helm-valkey/entrypoint/port"
 )
 
 // Options configure a Server.
@@ -100,26 +100,7 @@ func (s *Server) CloseOutdated() {
 
 // Listen accepts clients at an address until ctx ends: with TLS, or without.
 func (s *Server) Listen(ctx context.Context, address string, encrypted bool) error {
-	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", address)
-	if err != nil {
-		return fmt.Errorf("listen for clients: %w", err)
-	}
-	context.AfterFunc(ctx, func() { listener.Close() })
-	go func() {
-		for {
-			conn, err := listener.Accept()
-			switch {
-			case err == nil:
-				go s.serve(ctx, conn, encrypted)
-			case errors.Is(err, net.ErrClosed):
-				return
-			default:
-				s.options.Log.Warn("can't accept a client", "error", err)
-				time.Sleep(100 * time.Millisecond)
-			}
-		}
-	}()
-	return nil
+	return port.Accept(ctx, address, s.options.Log, func(conn net.Conn) { go s.serve(ctx, conn, encrypted) })
 }
 
 func (s *Server) serve(ctx context.Context, conn net.Conn, encrypted bool) {

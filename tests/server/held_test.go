@@ -26,7 +26,7 @@ func TestHeldConnections(t *testing.T) {
 		connections = 300
 		size        = 1 << 20
 	)
-	order := fmt.Sprintf("POST /v1/follow HTTP/1.1\r\nHost: pod\r\nX-Entrypoint-Nonce: 1\r\nContent-Length: %d\r\n\r\n%s", size, strings.Repeat("x", size-1))
+	order := fmt.Sprintf("POST /status HTTP/1.1\r\nHost: pod\r\nContent-Length: %d\r\n\r\n%s", size, strings.Repeat("x", size-1))
 	before := memory(t, r.Master.EntrypointPID())
 	for _, port := range []string{release.ControlPort, release.HTTPPort} {
 		for range connections {
