@@ -65,7 +65,7 @@ func List(s settings.Settings, secret string) (users []User, problems []string, 
 	users = []User{own(Entrypoint, self, secret)}
 	if s.Key != nil {
 		rights := replicationRights
-		if s.ProxyMaxStaleness > 0 {
+		if s.Proxy.MaxStaleness > 0 {
 			rights += " " + markRights
 		}
 		users = append(users, own(Replication, rights, s.PasswordsOf(Replication)...), own(Test, testRights, s.PasswordsOf(Test)...))
@@ -77,7 +77,7 @@ func List(s settings.Settings, secret string) (users []User, problems []string, 
 		return users, nil, nil // without a password, there is no access control
 	}
 	l := list{users: users}
-	for _, file := range s.UsersFiles {
+	for _, file := range s.Server.UsersFiles {
 		if err := l.read(file); err != nil {
 			return nil, nil, err
 		}

@@ -64,7 +64,7 @@ func TestList(t *testing.T) {
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
-			s := settings.Settings{Password: settings.NewPassword(settings.Fixed("secret")), UsersFiles: []string{"/does/not/exist", write(t, tt.file)}}
+			s := settings.Settings{Password: settings.NewPassword(settings.Fixed("secret")), Server: settings.Server{UsersFiles: []string{"/does/not/exist", write(t, tt.file)}}}
 			users, problems := others(t, s)
 			require.Equal(t, tt.users, users)
 			require.Len(t, problems, len(tt.problems))
@@ -84,7 +84,7 @@ func TestReplicasUsePartialSyncs(t *testing.T) {
 
 // Who may not WAIT can't write where replicas confirm each write.
 func TestRightsForTheEndpoint(t *testing.T) {
-	s := settings.Settings{Password: settings.NewPassword(settings.Fixed("secret")), UsersFiles: []string{write(t, "user a on +get")}, ProxyAddress: ":6380"}
+	s := settings.Settings{Password: settings.NewPassword(settings.Fixed("secret")), Server: settings.Server{UsersFiles: []string{write(t, "user a on +get")}}, Proxy: settings.Proxy{Address: ":6380"}}
 	users, _ := others(t, s)
 	require.Equal(t, "a on +get +wait (+publish +subscribe +multi +exec resetchannels &__entrypoint:wait &__entrypoint:move:*)", users[0])
 }
@@ -102,8 +102,8 @@ func TestAccepts(t *testing.T) {
 
 // The write endpoint needs a password for each user that a certificate may name, and for nobody else.
 func TestCertifiedUsers(t *testing.T) {
-	s := settings.Settings{Password: settings.NewPassword(settings.Fixed("secret")), ProxyAddress: ":6380", TLS: settings.TLS{ClientsUser: certs.CN}}
-	s.UsersFiles = []string{write(t, "user app on +get\nuser gone off\nuser open on nopass\n")}
+	s := settings.Settings{Password: settings.NewPassword(settings.Fixed("secret")), TLS: settings.TLS{ClientsUser: certs.CN}, Proxy: settings.Proxy{Address: ":6380"}}
+	s.Server.UsersFiles = []string{write(t, "user app on +get\nuser gone off\nuser open on nopass\n")}
 	users, _, err := List(s, "x")
 	require.NoError(t, err)
 	var certified []string
@@ -117,11 +117,11 @@ func TestCertifiedUsers(t *testing.T) {
 		}
 	}
 	require.Equal(t, []string{"app", "open", "default"}, certified)
-	s.ProxyAddress, s.Role = "", settings.Sentinel
+	s.Proxy.Address, s.Role = "", settings.Sentinel
 	users, _, err = List(s, "x")
 	require.NoError(t, err)
 	require.True(t, slices.ContainsFunc(users, func(u User) bool { return u.Name == "app" && u.Certified }), "Sentinels know them, too")
-	s.ProxyAddress = ":6380"
+	s.Proxy.Address = ":6380"
 	s.TLS.ClientsUser = ""
 	lines, _ := others(t, s)
 	require.NotContains(t, lines[0], "#", "nobody logs in as app")
@@ -129,7 +129,7 @@ func TestCertifiedUsers(t *testing.T) {
 
 // If a file can't be read for now, no user may be lost by it.
 func TestListOfAFileThatCannotBeRead(t *testing.T) {
-	_, _, err := List(settings.Settings{Password: settings.NewPassword(settings.Fixed("secret")), UsersFiles: []string{t.TempDir()}}, "x")
+	_, _, err := List(settings.Settings{Password: settings.NewPassword(settings.Fixed("secret")), Server: settings.Server{UsersFiles: []string{t.TempDir()}}}, "x")
 	require.Error(t, err)
 }
 

@@ -93,7 +93,7 @@ func (a *Agent) Run(stopping context.Context) int {
 	}
 	a.watchExternal(ctx)
 	if a.settings.Standalone() {
-		a.controller.Handle(clock.Now(), mastership.Pods{{Name: a.settings.PodName, Expected: true, Volume: a.settings.DataVolume, Presence: mastership.Exists}})
+		a.controller.Handle(clock.Now(), mastership.Pods{{Name: a.settings.PodName, Expected: true, Volume: a.settings.Data.Volume, Presence: mastership.Exists}})
 	} else {
 		go a.discovery.Run(ctx)
 	}

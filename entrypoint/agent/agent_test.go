@@ -56,20 +56,22 @@ func release(t *testing.T, n int, change func(*settings.Settings)) []*pod {
 	for i := range n {
 		name := fmt.Sprintf("v-%d", i)
 		s := settings.Settings{
-			PodName: name, PodIP: ips[i], Role: settings.Master, Master: "v-0.v", Port: 6379, ControlPort: 9122,
-			PeersFile: filepath.Join(dir, "peers"), PeerServices: []string{"v"}, HostsFile: filepath.Join(dir, "hosts"),
-			DataDir: filepath.Join(dir, name, "data"), RunDir: filepath.Join(dir, name, "run"), Persistence: settings.None,
-			BootstrapWait: time.Minute, MaxLag: 10 * time.Second, GracePeriod: 10 * time.Second, Failback: settings.Never, Priority: 100,
-			ProxyAddress: ips[i] + ":6380", ProxyHoldTimeout: time.Second,
+			PodName: name, PodIP: ips[i], Role: settings.Master, Master: "v-0.v", GracePeriod: 10 * time.Second,
+			Server:      settings.Server{Port: 6379, RunDir: filepath.Join(dir, name, "run")},
+			Peers:       settings.Peers{ControlPort: 9122, File: filepath.Join(dir, "peers"), Services: []string{"v"}, HostsFile: filepath.Join(dir, "hosts")},
+			Data:        settings.Data{Dir: filepath.Join(dir, name, "data"), Persistence: settings.None},
+			Election:    settings.Election{BootstrapWait: time.Minute, Failback: settings.Never, Priority: 100},
+			Replication: settings.Replication{MaxLag: 10 * time.Second},
+			Proxy:       settings.Proxy{Address: ips[i] + ":6380", HoldTimeout: time.Second},
 		}
 		if n == 1 {
-			s.Master, s.ProxyAddress = "", ""
+			s.Master, s.Proxy.Address = "", ""
 		}
 		if change != nil {
 			change(&s)
 		}
-		require.NoError(t, os.MkdirAll(s.DataDir, 0o700))
-		require.NoError(t, os.MkdirAll(s.RunDir, 0o700))
+		require.NoError(t, os.MkdirAll(s.Data.Dir, 0o700))
+		require.NoError(t, os.MkdirAll(s.Server.RunDir, 0o700))
 		pods = append(pods, start(t, s))
 	}
 	return pods
@@ -188,7 +190,7 @@ func TestRestoredSnapshotIsMissing(t *testing.T) {
 func TestThree(t *testing.T) {
 	for _, failover := range []bool{false, true} {
 		t.Run(fmt.Sprintf("failover %t", failover), func(t *testing.T) {
-			pods := release(t, 3, func(s *settings.Settings) { s.Failover, s.GracePeriod = failover, time.Hour })
+			pods := release(t, 3, func(s *settings.Settings) { s.Election.Failover, s.GracePeriod = failover, time.Hour })
 			master := settled(t, pods)
 			require.Equal(t, pods[0], master)
 			for _, p := range pods {
@@ -231,7 +233,7 @@ func TestPodsStayInTouch(t *testing.T) {
 
 // A server that hangs is replaced, one that is busy is not.
 func TestHungServer(t *testing.T) {
-	pods := release(t, 3, func(s *settings.Settings) { s.Failover = true })
+	pods := release(t, 3, func(s *settings.Settings) { s.Election.Failover = true })
 	master := settled(t, pods)
 	_, err := tell(controller.Address(master.settings), "SET", "a", "1")
 	require.NoError(t, err)
@@ -252,9 +254,9 @@ func TestHungServer(t *testing.T) {
 
 // A master whose disk is broken refuses writes until another one takes over.
 func TestBrokenDisk(t *testing.T) {
-	pods := release(t, 3, func(s *settings.Settings) { s.Failover = true })
+	pods := release(t, 3, func(s *settings.Settings) { s.Election.Failover = true })
 	master := settled(t, pods)
-	state := filepath.Join(master.settings.DataDir, data.StateFile)
+	state := filepath.Join(master.settings.Data.Dir, data.StateFile)
 	require.NoError(t, os.Remove(state))
 	require.NoError(t, os.Symlink("/proc/self/mem", state)) // no memory is at its beginning: EIO, as on a broken disk
 	_, err := tell(controller.Address(master.settings), "SET", "a", "1")
@@ -280,7 +282,7 @@ func TestExternalMaster(t *testing.T) {
 	require.NoError(t, write(controller.Address(old.settings)))
 	pods := release(t, 3, func(s *settings.Settings) {
 		if s.PodName == "v-0" {
-			s.External = controller.Address(old.settings)
+			s.External.Address = controller.Address(old.settings)
 		}
 	})
 	home := pods[0]
@@ -300,7 +302,7 @@ func TestExternalMaster(t *testing.T) {
 	eventually(t, "a copy again", home.Ready)
 
 	// The disk is full.
-	record := filepath.Join(home.settings.DataDir, RecordFile)
+	record := filepath.Join(home.settings.Data.Dir, RecordFile)
 	require.NoError(t, os.Rename(record, record+".kept"))
 	require.NoError(t, os.Symlink("/dev/full", record))
 	s := home.promote(migrate.Order{Timeout: 10 * time.Second})
@@ -323,7 +325,7 @@ func TestExternalMaster(t *testing.T) {
 func TestExternalMasterIsLeftByHand(t *testing.T) {
 	old := release(t, 1, nil)[0]
 	settled(t, []*pod{old})
-	home := release(t, 1, func(s *settings.Settings) { s.External = controller.Address(old.settings) })[0]
+	home := release(t, 1, func(s *settings.Settings) { s.External.Address = controller.Address(old.settings) })[0]
 	eventually(t, "a copy", home.Ready)
 	_, err := tell(controller.Address(home.settings), "REPLICAOF", "NO", "ONE")
 	require.NoError(t, err)
@@ -341,8 +343,8 @@ func TestExternalMasterIsLeftByHand(t *testing.T) {
 // A pod that can't find the others must not advise the operator to go on without them.
 func TestPodThatIsNotInDNSSaysSo(t *testing.T) {
 	pods := release(t, 2, func(s *settings.Settings) {
-		s.Failover, s.DataVolume, s.BootstrapWait = true, true, time.Millisecond
-		s.HostsFile = os.DevNull
+		s.Election.Failover, s.Data.Volume, s.Election.BootstrapWait = true, true, time.Millisecond
+		s.Peers.HostsFile = os.DevNull
 	})
 	require.Eventually(t, func() bool { return strings.Contains(pods[0].Status().Reason, "DNS does not know this pod") }, 10*time.Second, 10*time.Millisecond)
 	require.NotContains(t, pods[0].Status().Reason, "policy to available")

@@ -15,7 +15,7 @@ import (
 )
 
 func (a *Agent) backupFile() string {
-	return filepath.Join(a.settings.DataDir, "entrypoint-backup.json")
+	return filepath.Join(a.settings.Data.Dir, "entrypoint-backup.json")
 }
 
 // backedUp answers a backup job with the state of this pod, and records what the job reports.

@@ -32,13 +32,13 @@ func (a *Agent) Listen(ctx context.Context) error {
 	if !s.Moves() {
 		return nil
 	}
-	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", s.ProxyAddress)
+	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", s.Proxy.Address)
 	if err != nil {
 		return fmt.Errorf("listen: %w", err)
 	}
 	options := endpoint.Options{
-		Listener: listener.(*net.TCPListener), Threads: min(runtime.GOMAXPROCS(0)/processorsPerThread, maxThreads), HoldTimeout: s.ProxyHoldTimeout,
-		MaxConnections: s.ProxyMaxConnections, MaxPending: s.ProxyMaxPending, MaxStaleness: s.ProxyMaxStaleness,
+		Listener: listener.(*net.TCPListener), Threads: min(runtime.GOMAXPROCS(0)/processorsPerThread, maxThreads), HoldTimeout: s.Proxy.HoldTimeout,
+		MaxConnections: s.Proxy.MaxConnections, MaxPending: s.Proxy.MaxPending, MaxStaleness: s.Proxy.MaxStaleness,
 		Login: func() (user string, passwords []string) { return acl.Replication, s.PasswordsOf(acl.Replication) }, Log: a.log,
 		Password: s.Password.Text, Guests: a.server.Guests, OnScript: a.learnScript,
 		OnSetting: func(name, value string) {
@@ -63,8 +63,8 @@ func (a *Agent) Listen(ctx context.Context) error {
 			return user, passwords
 		}
 	}
-	if s.Durability == settings.Replicated {
-		options.Durability = endpoint.Durability{Replicas: 1, Timeout: s.DurabilityTimeout}
+	if s.Proxy.Durability == settings.Replicated {
+		options.Durability = endpoint.Durability{Replicas: 1, Timeout: s.Proxy.DurabilityTimeout}
 	}
 	if a.endpoint, err = endpoint.New(options); err != nil {
 		listener.Close()

@@ -14,7 +14,7 @@ import (
 
 // A pod that stands still for longer than its master's lease goes on afterwards, however much it has to catch up with.
 func TestLeaseRunsOutWhileEventsWait(t *testing.T) {
-	pods := release(t, 3, func(s *settings.Settings) { s.Failover = true })
+	pods := release(t, 3, func(s *settings.Settings) { s.Election.Failover = true })
 	replica := pods[1]
 	require.NotEqual(t, replica, settled(t, pods))
 	write := func() error {

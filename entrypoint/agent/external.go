@@ -10,7 +10,7 @@ import (
 
 // watchExternal surveys the external master for as long as the release follows it.
 func (a *Agent) watchExternal(ctx context.Context) {
-	if a.settings.External == "" || !a.snapshot().Copies {
+	if a.settings.External.Address == "" || !a.snapshot().Copies {
 		return
 	}
 	ctx, a.stopSurveys = context.WithCancel(ctx)

@@ -22,7 +22,7 @@ func (a *Agent) observe(l *server.Status) {
 
 // dataLocation returns where the data of the release is, or "" if that is here.
 func dataLocation(s settings.Settings) string {
-	location, _ := os.ReadFile(s.LocationFile) // without the file, there is no other data
+	location, _ := os.ReadFile(s.Data.LocationFile) // without the file, there is no other data
 	if text := strings.TrimSpace(string(location)); text != s.Location() {
 		return text
 	}

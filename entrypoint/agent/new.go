@@ -23,13 +23,13 @@ import (
 func New(s settings.Settings, binary string, release engine.Release, children *process.Children, log *slog.Logger, output io.Writer) *Agent {
 	key := peer.NewKey(s.ClusterID, s.Key.Texts)
 	a := &Agent{
-		settings: s, release: release, children: children, log: log, key: key, sender: peer.NewSender(peer.NewClient(key, s.ControlPort)),
+		settings: s, release: release, children: children, log: log, key: key, sender: peer.NewSender(peer.NewClient(key, s.Peers.ControlPort)),
 		events: make(chan any, 64), notMaster: make(chan struct{}, 1), ended: make(chan struct{}),
-		directory: peer.Directory{Self: s.PodName, Address: s.PodIP, PeersFile: s.PeersFile, Witnesses: s.SentinelsFile, Shard: s.Shard, Services: s.PeerServices, Previous: s.PreviousServices, HostsFile: s.HostsFile},
+		directory: peer.Directory{Self: s.PodName, Address: s.PodIP, PeersFile: s.Peers.File, Witnesses: s.Sentinel.File, Shard: s.Shard, Services: s.Peers.Services, Previous: s.Peers.PreviousServices, HostsFile: s.Peers.HostsFile},
 	}
 	a.discovery = peer.NewDiscovery(a.directory, log, func(found peer.Survey) { a.report(found) })
 	start := controller.Start{ID: rand.Uint64() | 1, Epoch: time.Now().Unix() - int64(clock.Now()/time.Second)}
-	if err := loadCreated(s.RunDir, &start.Created); err != nil {
+	if err := loadCreated(s.Server.RunDir, &start.Created); err != nil {
 		log.Warn("can't note when this pod was created", "error", err)
 	}
 	if err := data.Load(a.backupFile(), &start.Backup); err != nil {
@@ -39,9 +39,9 @@ func New(s settings.Settings, binary string, release engine.Release, children *p
 	if s.Sharded() && a.witness() {
 		file += "-" + s.Shard
 	}
-	a.records = newRecords(filepath.Join(s.DataDir, file), s.PodName, log, a.report)
+	a.records = newRecords(filepath.Join(s.Data.Dir, file), s.PodName, log, a.report)
 	start.Record = a.records.load()
-	dir, err := data.Open(s.DataDir, s.Persistence, start.Record.Process)
+	dir, err := data.Open(s.Data.Dir, s.Data.Persistence, start.Record.Process)
 	if err != nil {
 		log.Warn("nothing is known of the data on disk", "error", err)
 	}

@@ -52,7 +52,7 @@ func (a *Agent) everySecond(ctx context.Context) {
 }
 
 func (a *Agent) passwordFile() string {
-	return filepath.Join(a.settings.DataDir, "entrypoint-password.json")
+	return filepath.Join(a.settings.Data.Dir, "entrypoint-password.json")
 }
 
 // recallPasswords reads which passwords were valid when the pod stopped. So clients can use the old password for a

@@ -88,7 +88,7 @@ func (a *Agent) ready(s *controller.Snapshot) error {
 		return errors.New(cmp.Or(s.Reason, "full sync"))
 	case s.Behind.Process != l.Process:
 		return fmt.Errorf("it has never been in sync with a master: %s", s.Reason)
-	case s.Leader != "" && s.Behind.Since > 0 && clock.Now()-s.Behind.Since > a.settings.MaxLag:
+	case s.Leader != "" && s.Behind.Since > 0 && clock.Now()-s.Behind.Since > a.settings.Replication.MaxLag:
 		return fmt.Errorf("%s behind %s", (clock.Now() - s.Behind.Since).Round(time.Second), s.Leader)
 	}
 	return nil
@@ -166,7 +166,7 @@ func (a *Agent) Status() Status {
 	status := Status{
 		Pod: a.settings.PodName, Role: controller.RoleOf(l), State: s.State, Reason: s.Reason, Elsewhere: s.Elsewhere, Leaving: s.Leaving,
 		Term: s.Promised.Number, Leader: s.Leader, Members: s.Members, InSync: s.InSync, Address: controller.Address(a.settings),
-		Engine: a.release.Engine, Release: a.release.Version(), Persistence: a.settings.Persistence, DataVolume: a.settings.DataVolume,
+		Engine: a.release.Engine, Release: a.release.Version(), Persistence: a.settings.Data.Persistence, DataVolume: a.settings.Data.Volume,
 		Memory: i.Int("used_memory"), MaxMemory: i.Int("maxmemory"), Evicts: i["maxmemory_policy"] != "noeviction",
 		DiskFails: l.UnwritableSince > 0, Damaged: l.Damaged,
 		Clients: i.Int("connected_clients"), MaxClients: i.Int("maxclients"), Operations: i.Int("instantaneous_ops_per_sec"),
@@ -183,7 +183,7 @@ func (a *Agent) Status() Status {
 		status.Lag = int64((clock.Now() - s.Behind.Since).Seconds())
 	}
 	if a.endpoint != nil {
-		status.Proxied, status.MaxProxied = a.endpoint.Stats().Connections, a.settings.ProxyMaxConnections
+		status.Proxied, status.MaxProxied = a.endpoint.Stats().Connections, a.settings.Proxy.MaxConnections
 	}
 	switch {
 	case !s.Copies:
@@ -191,7 +191,7 @@ func (a *Agent) Status() Status {
 	case s.State == mastership.StateFollowing:
 		status.External = &External{Address: s.Source, LinkUp: l.Linked(), Lag: s.Lag(), Problem: s.Survey.Problem(a.release)}
 	default:
-		status.External = &External{Address: cmp.Or(s.Source, a.settings.External)}
+		status.External = &External{Address: cmp.Or(s.Source, a.settings.External.Address)}
 	}
 	if certs := a.settings.TLS.Certs; certs != nil {
 		status.Certificate = &Certificate{Expires: certs.Expires(), Problem: certs.Problem()}
@@ -208,10 +208,10 @@ func (a *Agent) Metrics() metrics.Pod {
 	p := metrics.Pod{
 		Info: s.Observed.Info, Engine: a.release.Engine, Release: a.release.Version(), Role: controller.RoleOf(s.Observed),
 		Up: s.Observed.Process != 0 && clock.Now()-s.Observed.Answered <= freshFor, Ready: a.ready(s) == nil,
-		Waiting: s.NoMasterSince > 0 && clock.Now()-s.NoMasterSince >= min(holdFor, a.settings.BootstrapWait), Fenced: s.State == mastership.StateFenced, Leaving: s.Leaving, Term: s.Promised.Number,
+		Waiting: s.NoMasterSince > 0 && clock.Now()-s.NoMasterSince >= min(holdFor, a.settings.Election.BootstrapWait), Fenced: s.State == mastership.StateFenced, Leaving: s.Leaving, Term: s.Promised.Number,
 		Restarts: s.Counters.Restarts, Handovers: s.Counters.Handovers, Diverged: s.Observed.Diverged, FailedSyncs: s.Observed.FailedSyncs,
 		Lost:   s.Loss.Until,
-		Copies: 1 + len(s.Peers), MaxLag: a.settings.MaxLag, Names: s.Names, OldLogins: a.oldLogins(s), Slots: s.Slots,
+		Copies: 1 + len(s.Peers), MaxLag: a.settings.Replication.MaxLag, Names: s.Names, OldLogins: a.oldLogins(s), Slots: s.Slots,
 		Exporter: a.settings.ExporterNames,
 	}
 	if s.State == mastership.StateFollowing {

@@ -28,7 +28,7 @@ func (a *Agent) promote(o migrate.Order) migrate.Status {
 	s := a.snapshot()
 	status := migrate.Status{Pod: a.settings.PodName, Leader: s.Leader, Source: s.Source, Copies: s.Copies}
 	if s.Copies {
-		status.Source, status.Lag = cmp.Or(s.Source, a.settings.External), s.Lag()
+		status.Source, status.Lag = cmp.Or(s.Source, a.settings.External.Address), s.Lag()
 	}
 	if err != nil {
 		status.Error = err.Error()
@@ -47,10 +47,10 @@ func (a *Agent) cutOver(o migrate.Order) error {
 	s := a.settings
 	c := migrate.Cutover{
 		Own:     a.server.Login(),
-		Release: a.release, Persistence: s.Persistence, Replicas: !s.Standalone(), Log: a.log,
+		Release: a.release, Persistence: s.Data.Persistence, Replicas: !s.Standalone(), Log: a.log,
 		Writable: a.writable, Commit: a.commit,
 	}
-	if s.External != "" {
+	if s.External.Address != "" {
 		c.Source = a.source()
 	}
 	began := time.Now()

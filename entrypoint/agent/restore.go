@@ -14,7 +14,7 @@ import (
 // restoreFile keeps the name of the backup that the data beside it comes from, until all shards are restored.
 // Without it, the others would take that data for newer than the backup after a restart, and start empty.
 func (a *Agent) restoreFile() string {
-	return filepath.Join(a.settings.DataDir, "entrypoint-restore.json")
+	return filepath.Join(a.settings.Data.Dir, "entrypoint-restore.json")
 }
 
 func (w workers) FetchBackup(name string, shard, shards int) {

@@ -23,7 +23,7 @@ import (
 func NewSentinel(s settings.Settings, release engine.Release, log *slog.Logger) *Agent {
 	a := NewWitness(s, log)
 	options := sentinel.Options{
-		ID: sentinel.ID(s.ClusterID, s.PodName), Engine: release.Engine, Version: release.Version(), Port: s.SentinelPort,
+		ID: sentinel.ID(s.ClusterID, s.PodName), Engine: release.Engine, Version: release.Version(), Port: s.Sentinel.Port,
 		Users: a.server, Failover: a.failoverWithRetry, Log: log,
 	}
 	if s.TLS.Certs != nil {
@@ -36,11 +36,11 @@ func NewSentinel(s settings.Settings, release engine.Release, log *slog.Logger) 
 
 // listenAsSentinel serves the Sentinel protocol, with and without TLS like the servers.
 func (a *Agent) listenAsSentinel(ctx context.Context) error {
-	host, _, _ := strings.Cut(a.settings.Bind, " ")
+	host, _, _ := strings.Cut(a.settings.Server.Bind, " ")
 	host = strings.TrimPrefix(host, "*")
 	var errs []error
 	if !a.settings.TLS.Only() {
-		errs = append(errs, a.sentinel.Listen(ctx, net.JoinHostPort(host, strconv.Itoa(a.settings.SentinelPort)), false))
+		errs = append(errs, a.sentinel.Listen(ctx, net.JoinHostPort(host, strconv.Itoa(a.settings.Sentinel.Port)), false))
 	}
 	if a.settings.TLS.Certs != nil {
 		errs = append(errs, a.sentinel.Listen(ctx, net.JoinHostPort(host, strconv.Itoa(a.settings.TLS.SentinelPort)), true))

@@ -41,7 +41,7 @@ const shardsEvery = 5 * time.Second
 func (s *shards) run(stopping, ending context.Context, a *Agent) {
 	s.pollers, s.opening = map[string]*shardPoller{}, make(chan struct{}, maxOpening)
 	for stopping.Err() == nil {
-		if all, err := peer.Shards(a.settings.PeersFile); err != nil {
+		if all, err := peer.Shards(a.settings.Peers.File); err != nil {
 			a.log.Warn("can't read the list of shards", "error", err)
 		} else {
 			s.update(ending, a, all)

@@ -25,7 +25,10 @@ func TestWitnessesLeaveNothingBehind(t *testing.T) {
 	before := runtime.NumGoroutine()
 	for range 3 {
 		w := NewWitness(settings.Settings{
-			Role: settings.Sentinel, PodName: "w-0", Master: "v-0", DataDir: dir, RunDir: dir, PeersFile: peers, HostsFile: os.DevNull, GracePeriod: time.Second,
+			Role: settings.Sentinel, PodName: "w-0", Master: "v-0", GracePeriod: time.Second,
+			Data:   settings.Data{Dir: dir},
+			Server: settings.Server{RunDir: dir},
+			Peers:  settings.Peers{File: peers, HostsFile: os.DevNull},
 		}, slog.New(slog.DiscardHandler))
 		stopping, stop := context.WithCancel(t.Context())
 		stop()

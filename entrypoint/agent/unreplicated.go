@@ -39,7 +39,7 @@ const (
 )
 
 func (a *Agent) settingsFile() string {
-	return filepath.Join(a.settings.DataDir, "entrypoint-settings.json")
+	return filepath.Join(a.settings.Data.Dir, "entrypoint-settings.json")
 }
 
 // recallSettings reads what was set before this pod was restarted.

@@ -66,7 +66,7 @@ func (w workers) SaveChosen(chosen backup.Chosen) {
 }
 
 func (w workers) DropFetched() {
-	go os.Remove(filepath.Join(w.agent.settings.DataDir, data.Restored)) // the disk may stall
+	go os.Remove(filepath.Join(w.agent.settings.Data.Dir, data.Restored)) // the disk may stall
 }
 
 func (w workers) StopSurveys() {
@@ -99,7 +99,7 @@ func (w workers) Drain(latest time.Duration) {
 		time.Sleep(controller.LingerFor)
 		w.disconnectClients(latest)
 		w.agent.clientsGone.Store(true)
-		ctx, cancel := context.WithTimeout(context.Background(), w.agent.settings.ProxyHoldTimeout)
+		ctx, cancel := context.WithTimeout(context.Background(), w.agent.settings.Proxy.HoldTimeout)
 		defer cancel()
 		if err := w.agent.endpoint.Drain(ctx); err != nil {
 			w.agent.log.Warn("some client connections were closed with commands in flight", "error", err)
@@ -148,7 +148,7 @@ func (w workers) Finish(deadline time.Duration, emptied bool) {
 // forgetCluster deletes the server's cluster identity, so that the pod joins as a new server if its shard
 // is added again. The other servers reject the old identity for a minute after CLUSTER FORGET.
 func (w workers) forgetCluster() {
-	if err := os.Remove(filepath.Join(w.agent.settings.DataDir, conf.NodesFile)); err != nil {
+	if err := os.Remove(filepath.Join(w.agent.settings.Data.Dir, conf.NodesFile)); err != nil {
 		w.agent.log.Warn("can't delete the server's cluster identity", "error", err)
 	}
 }

@@ -51,10 +51,10 @@ func claimData(ctx, stopping context.Context, s settings.Settings, log *slog.Log
 // pod of the same name may still have it.
 func (c *claim) lock(stopping context.Context) (lock *os.File, err error) {
 	err = c.retry(stopping, func() error {
-		if err := os.MkdirAll(c.settings.DataDir, 0o750); err != nil {
+		if err := os.MkdirAll(c.settings.Data.Dir, 0o750); err != nil {
 			return err
 		}
-		lock, err = data.Lock(c.settings.DataDir, c.settings.PodName+" "+c.settings.PodIP)
+		lock, err = data.Lock(c.settings.Data.Dir, c.settings.PodName+" "+c.settings.PodIP)
 		if err != nil && !errors.Is(err, data.ErrInUse) {
 			c.log.Warn("nothing keeps other processes from the data directory", "error", err)
 			return nil
@@ -65,7 +65,7 @@ func (c *claim) lock(stopping context.Context) (lock *os.File, err error) {
 }
 
 func (c *claim) takeOver() error {
-	from, err := data.TakeOver(filepath.Dir(c.settings.DataDir), c.settings.DataDir)
+	from, err := data.TakeOver(filepath.Dir(c.settings.Data.Dir), c.settings.Data.Dir)
 	if from != "" && err == nil {
 		c.log.Warn("this release starts with a copy of another server's data. Later writes to that server are missing here", "from", from)
 	}
@@ -75,7 +75,7 @@ func (c *claim) takeOver() error {
 // ownsFirstData reports whether the release starts with the data of this pod.
 func (c *claim) ownsFirstData() bool {
 	home, _, _ := strings.Cut(c.settings.Master, ".")
-	return c.settings.Role == settings.Master && c.settings.External == "" && (home == "" || home == c.settings.PodName)
+	return c.settings.Role == settings.Master && c.settings.External.Address == "" && (home == "" || home == c.settings.PodName)
 }
 
 const retryClaim = 500 * time.Millisecond

@@ -39,7 +39,7 @@ func run(ctx context.Context, environ []string, stdout, stderr io.Writer) int {
 		log.Error("the settings are wrong", "error", err)
 		return exit.Misused
 	}
-	path, err := engine.Find(s.Server)
+	path, err := engine.Find(s.Server.Binary)
 	var release engine.Release
 	if err == nil {
 		release, err = engine.Detect(ctx, path)
@@ -65,8 +65,8 @@ func run(ctx context.Context, environ []string, stdout, stderr io.Writer) int {
 		return exit.Failure
 	}
 	claim.pages.Store(pages(a))
-	if err := port.Serve(ctx, s.ControlAddress, log, a.PeerHandler()); err != nil {
-		log.Error("can't serve peers", "address", s.ControlAddress, "error", err)
+	if err := port.Serve(ctx, s.Peers.ControlAddress, log, a.PeerHandler()); err != nil {
+		log.Error("can't serve peers", "address", s.Peers.ControlAddress, "error", err)
 		return exit.Failure
 	}
 	// Return the memory that only the start needed.

@@ -34,8 +34,8 @@ func Variable(s settings.Settings, release engine.Release, lines string, memory 
 	var c config
 	c.comment("Written by the entrypoint at every start of the server: changes to this file are lost.")
 	defaults(&c, s, release)
-	if memory > 0 && s.MaxmemoryPercent > 0 {
-		c.set("maxmemory", strconv.FormatInt(memory/100*int64(s.MaxmemoryPercent), 10))
+	if memory > 0 && s.Server.MaxmemoryPercent > 0 {
+		c.set("maxmemory", strconv.FormatInt(memory/100*int64(s.Server.MaxmemoryPercent), 10))
 	}
 	c.raw(strings.TrimSuffix(lines, "\n"))
 	return c.String()
@@ -52,7 +52,7 @@ func Fixed(s settings.Settings, start Start) (string, error) {
 }
 
 func defaults(c *config, s settings.Settings, release engine.Release) {
-	switch s.Persistence {
+	switch s.Data.Persistence {
 	case settings.RDB:
 		c.raw("save 3600 1 300 100 60 10000")
 	case settings.AOF:
@@ -62,7 +62,7 @@ func defaults(c *config, s settings.Settings, release engine.Release) {
 		c.set("save", "")
 	}
 	c.set("repl-diskless-sync", "yes")
-	c.set("repl-diskless-sync-delay", strconv.Itoa(s.DisklessSyncDelay))
+	c.set("repl-diskless-sync-delay", strconv.Itoa(s.Replication.DisklessSyncDelay))
 	c.set("repl-diskless-load", disklessLoad(s))
 	// Otherwise a replica with a full disk crashes at the next write. Its data in memory is still needed.
 	c.set("replica-ignore-disk-write-errors", "yes")
@@ -80,14 +80,14 @@ func defaults(c *config, s settings.Settings, release engine.Release) {
 // Without a volume an empty replica loads from the socket and needs no disk. With
 // one the snapshot goes to disk first, and is there after a restart.
 func disklessLoad(s settings.Settings) string {
-	if s.DataVolume && s.Role == settings.Replica && s.Persistence == settings.RDB {
+	if s.Data.Volume && s.Role == settings.Replica && s.Data.Persistence == settings.RDB {
 		return "disabled"
 	}
 	return "on-empty-db"
 }
 
 func owned(c *config, s settings.Settings, start Start) error {
-	c.raw("bind " + s.Bind)
+	c.raw("bind " + s.Server.Bind)
 	c.set("port", strconv.Itoa(s.PlainPort()))
 	if s.TLS.Certs != nil {
 		c.set("tls-port", strconv.Itoa(s.TLS.Port))
@@ -100,7 +100,7 @@ func owned(c *config, s settings.Settings, start Start) error {
 	c.set("protected-mode", "no")
 	c.set("unixsocket", s.ServerSocket())
 	c.set("unixsocketperm", "700")
-	c.set("dir", s.DataDir)
+	c.set("dir", s.Data.Dir)
 	c.set("dbfilename", SnapshotName)
 	c.set("daemonize", "no")
 	c.set("supervised", "no")
@@ -122,18 +122,18 @@ func owned(c *config, s settings.Settings, start Start) error {
 		c.set("replica-announce-ip", s.PodIP)
 		if s.TLS.Certs == nil {
 			// Otherwise a replica announces the port that fits its link.
-			c.set("replica-announce-port", strconv.Itoa(s.Port))
+			c.set("replica-announce-port", strconv.Itoa(s.Server.Port))
 		}
 	}
 	c.set("replica-read-only", "yes")
 	for _, directive := range ReadsWithoutMaster(s.Sharded()) {
 		c.set(directive, "no")
 	}
-	lag := seconds(s.MinReplicasMaxLag)
-	if s.Failover {
+	lag := seconds(s.Replication.MinReplicasMaxLag)
+	if s.Election.Failover {
 		lag = 2 // it protects writes if the server was frozen together with the entrypoint, and wakes up first
 	}
-	c.set("min-replicas-to-write", strconv.Itoa(s.MinReplicasToWrite))
+	c.set("min-replicas-to-write", strconv.Itoa(s.Replication.MinReplicasToWrite))
 	c.set("min-replicas-max-lag", strconv.Itoa(lag))
 	if s.Sentinels() {
 		// A Sentinel outside the release must not promote a replica.
@@ -158,7 +158,7 @@ func owned(c *config, s settings.Settings, start Start) error {
 func shard(c *config, s settings.Settings) {
 	c.set("cluster-enabled", "yes")
 	c.set("cluster-config-file", NodesFile)
-	c.set("cluster-port", strconv.Itoa(s.BusPort))
+	c.set("cluster-port", strconv.Itoa(s.Server.BusPort))
 	c.set("cluster-announce-ip", s.PodIP)
 	if s.Named() {
 		c.set("cluster-announce-hostname", s.AnnounceHost)
@@ -188,7 +188,7 @@ func ReadsWithoutMaster(cluster bool) []string {
 
 // Encryption returns the directives for the files that package certs writes.
 func Encryption(s settings.Settings) string {
-	file := func(name string) string { return Quote(filepath.Join(s.RunDir, name)) }
+	file := func(name string) string { return Quote(filepath.Join(s.Server.RunDir, name)) }
 	return "tls-cert-file " + file(certs.CertFile) + "\ntls-key-file " + file(certs.KeyFile) + "\ntls-ca-cert-file " + file(certs.CAFile) +
 		"\ntls-auth-clients " + s.TLS.Clients
 }

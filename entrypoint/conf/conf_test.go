@@ -16,8 +16,10 @@ import (
 
 func pod() settings.Settings {
 	return settings.Settings{
-		Role: settings.Master, PodIP: "10.0.0.7", Port: 6380, Bind: "* -::*", DataDir: "/data", RunDir: "/run/valkey",
-		Key: settings.Fixed("key"), MaxmemoryPercent: 75, Persistence: settings.AOF, MinReplicasToWrite: 1, MinReplicasMaxLag: 1500 * time.Millisecond,
+		Role: settings.Master, PodIP: "10.0.0.7", Key: settings.Fixed("key"),
+		Server:      settings.Server{Port: 6380, Bind: "* -::*", RunDir: "/run/valkey", MaxmemoryPercent: 75},
+		Data:        settings.Data{Dir: "/data", Persistence: settings.AOF},
+		Replication: settings.Replication{MinReplicasToWrite: 1, MinReplicasMaxLag: 1500 * time.Millisecond},
 	}
 }
 
@@ -78,7 +80,7 @@ func TestHashSeed(t *testing.T) {
 
 func TestRenderReplica(t *testing.T) {
 	s := pod()
-	s.Role, s.Persistence, s.Key, s.PodIP = settings.Replica, settings.None, nil, ""
+	s.Role, s.Data.Persistence, s.Key, s.PodIP = settings.Replica, settings.None, nil, ""
 	text, err := Fixed(s, Start{Source: "[fd00::1]:6379"})
 	require.NoError(t, err)
 	require.Contains(t, text, "\nreplicaof fd00::1 6379\n")
@@ -131,7 +133,7 @@ func TestDisklessLoad(t *testing.T) {
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
-			got := disklessLoad(settings.Settings{Role: tt.role, Persistence: tt.persistence, DataVolume: tt.volume})
+			got := disklessLoad(settings.Settings{Role: tt.role, Data: settings.Data{Persistence: tt.persistence, Volume: tt.volume}})
 			require.Equal(t, tt.want, got)
 		})
 	}

@@ -17,9 +17,9 @@ func (c *Controller) witness() bool { return c.Settings.Role == settings.Sentine
 func (c *Controller) config(start Start) mastership.Config {
 	s := c.Settings
 	m := mastership.Config{
-		Pod: s.PodName, ID: start.ID, Epoch: start.Epoch, Last: start.Last, Witness: c.witness(), Reserve: s.Priority == 0, Home: cmp.Or(peer.PodOf(s.Master), s.PodName),
-		Failover: s.Failover, Confirm: s.MinReplicasToWrite, External: c.external.address != "",
-		Restore: s.RestoreFrom != "",
+		Pod: s.PodName, ID: start.ID, Epoch: start.Epoch, Last: start.Last, Witness: c.witness(), Reserve: s.Election.Priority == 0, Home: cmp.Or(peer.PodOf(s.Master), s.PodName),
+		Failover: s.Election.Failover, Confirm: s.Replication.MinReplicasToWrite, External: c.external.address != "",
+		Restore: s.Data.RestoreFrom != "",
 	}
 	switch {
 	case s.Sharded():
@@ -27,11 +27,11 @@ func (c *Controller) config(start Start) mastership.Config {
 	case !s.Moves():
 		// Clients find the master in its own pod only.
 		m.Failback = time.Millisecond
-	case s.Failback == settings.Auto:
-		m.Failback = max(s.FailbackAfter, time.Millisecond)
+	case s.Election.Failback == settings.Auto:
+		m.Failback = max(s.Election.FailbackAfter, time.Millisecond)
 	}
-	if s.Failover && s.FailoverPolicy == settings.Available {
-		m.GiveUp = max(s.BootstrapWait, time.Millisecond)
+	if s.Election.Failover && s.Election.FailoverPolicy == settings.Available {
+		m.GiveUp = max(s.Election.BootstrapWait, time.Millisecond)
 	}
 	return m
 }

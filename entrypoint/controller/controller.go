@@ -291,7 +291,7 @@ func (c *Controller) step(event mastership.Event) {
 	if out.Handover != "" {
 		c.handOver(out.Handover)
 	}
-	if out.Snapshot && c.Settings.DataVolume {
+	if out.Snapshot && c.Settings.Data.Volume {
 		c.Server.SaveSnapshot()
 	}
 	if out.Poll {
@@ -384,7 +384,7 @@ func (c *Controller) freeze(freeze bool) {
 // hasVolume reports whether the data of a pod outlives it.
 func (c *Controller) hasVolume(pod string) bool {
 	if pod == c.Settings.PodName {
-		return c.Settings.DataVolume
+		return c.Settings.Data.Volume
 	}
-	return c.Settings.ReplicaVolumes || pod == peer.PodOf(c.Settings.Master)
+	return c.Settings.Data.ReplicaVolumes || pod == peer.PodOf(c.Settings.Master)
 }

@@ -65,7 +65,7 @@ func (c *Controller) updateRoute() {
 	target := c.machine.Target()
 	to := c.target(target)
 	c.setRoute(&c.routes.master, c.Settings.Shard, target, to)
-	if c.Settings.ProxyMaxStaleness > 0 {
+	if c.Settings.Proxy.MaxStaleness > 0 {
 		c.readFrom(c.nearestReplica(target))
 	}
 }

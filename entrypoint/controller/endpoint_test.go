@@ -6,13 +6,14 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/require"
+
 	"github.com/helm-valkey/helm-valkey/entrypoint/cluster/slot"
 	"github.com/helm-valkey/helm-valkey/entrypoint/endpoint"
 	"github.com/helm-valkey/helm-valkey/entrypoint/info"
 	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
 	"github.com/helm-valkey/helm-valkey/entrypoint/server"
 	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
-	"github.com/stretchr/testify/require"
 )
 
 func TestNearestReplica(t *testing.T) {
@@ -28,7 +29,7 @@ func TestNearestReplica(t *testing.T) {
 		"a copy of an external master": {role: "slave", inSync: []string{"b"}, source: "old:6379"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			c := Controller{Options: Options{Settings: settings.Settings{PodName: "a", RunDir: "/run", Port: 6379}}, registry: newRegistry("a")}
+			c := Controller{Options: Options{Settings: settings.Settings{PodName: "a", Server: settings.Server{RunDir: "/run", Port: 6379}}}, registry: newRegistry("a")}
 			c.observed.Status = &server.Status{Process: 1, Info: info.Info{"role": tt.role}}
 			c.registry.update(Peer{Name: "b", Address: "10.0.0.2:6379", Role: RoleReplica})
 			c.status = mastership.Status{InSync: tt.inSync}

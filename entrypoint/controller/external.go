@@ -29,7 +29,7 @@ func externalMaster(s settings.Settings, m mastership.Members) string {
 	if m.Own || !s.Standalone() && s.PodName != peer.PodOf(s.Master) {
 		return ""
 	}
-	return cmp.Or(s.External, m.Source)
+	return cmp.Or(s.External.Address, m.Source)
 }
 
 // copies reports whether a release follows an external master, according to a pod's record.
@@ -74,7 +74,7 @@ func (c *Controller) externalObstacle() string {
 	}
 	obstacle := in.Obstacle()
 	switch {
-	case obstacle != "", c.Settings.External == "":
+	case obstacle != "", c.Settings.External.Address == "":
 	case e.survey.At == 0:
 		return "asking " + e.address
 	case e.survey.Err == nil:
@@ -92,7 +92,7 @@ func (c *Controller) externalObstacle() string {
 func (c *Controller) externalAddress() string {
 	e, l := &c.external, c.observed.Status
 	switch {
-	case c.Settings.External == "", !e.survey.Proven:
+	case c.Settings.External.Address == "", !e.survey.Proven:
 		return ""
 	case l.Linked(), l.Syncing(), !c.observed.hasData:
 		return e.address
@@ -124,7 +124,7 @@ func (c *Controller) checkExternal(l *server.Status) {
 
 // explainExternal adds the state of replication from an external master to the status.
 func (c *Controller) explainExternal(s *mastership.Status) {
-	e, l, outside := &c.external, c.observed, c.Settings.External
+	e, l, outside := &c.external, c.observed, c.Settings.External.Address
 	switch elsewhere := c.elsewhere(); {
 	case s.State == mastership.StateWaiting && elsewhere != "":
 		s.Reason = elsewhere

@@ -30,17 +30,17 @@ func (c *Controller) giveUp() {
 	case c.election.noMasterSince == 0:
 		c.election.noMasterSince = c.now
 	}
-	if c.Settings.Failover || c.Settings.Standalone() || c.election.gaveUp || s.Copies {
+	if c.Settings.Election.Failover || c.Settings.Standalone() || c.election.gaveUp || s.Copies {
 		return
 	}
-	left := c.election.noMasterSince + c.Settings.BootstrapWait - c.now
+	left := c.election.noMasterSince + c.Settings.Election.BootstrapWait - c.now
 	if c.Settings.PodName != home {
 		e := c.registry.pods[home]
 		c.election.gaveUp = e != nil && e.GaveUp && c.now-e.lastAnswer < time.Second
 	} else if left > 0 {
 		c.wakeAt(c.now + left)
 	} else {
-		c.election.gaveUp = c.Settings.EmptyMaster == settings.Start || c.othersHoldData() || c.wasMaster()
+		c.election.gaveUp = c.Settings.Election.EmptyMaster == settings.Start || c.othersHoldData() || c.wasMaster()
 	}
 	if c.election.gaveUp {
 		c.Log.Warn("electing a master without the pods that do not answer: they may hold newer data")
@@ -51,11 +51,11 @@ func (c *Controller) giveUp() {
 // remedy returns what an operator can do if a pod has waited for long.
 func (c *Controller) remedy(s *mastership.Status) string {
 	switch {
-	case c.Settings.Standalone() || s.State != mastership.StateWaiting || s.Copies || s.Restores || c.election.noMasterSince == 0 || c.now-c.election.noMasterSince < c.Settings.BootstrapWait:
+	case c.Settings.Standalone() || s.State != mastership.StateWaiting || s.Copies || s.Restores || c.election.noMasterSince == 0 || c.now-c.election.noMasterSince < c.Settings.Election.BootstrapWait:
 		return ""
 	case !c.registry.listed:
 		return "; DNS does not know this pod: check the cluster's DNS and network policies"
-	case c.Settings.Failover:
+	case c.Settings.Election.Failover:
 		return "; bring it back, or set the failover policy to available"
 	default:
 		return "; bring it back, or set safety.emptyMaster to start"

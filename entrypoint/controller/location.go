@@ -14,7 +14,7 @@ func (c *Controller) elsewhere() string {
 	switch {
 	case c.observed.DataLocation != "":
 		return fmt.Sprintf("the data of this release is in %s. Set architecture and names back in the values, or delete Secret %s to go on without that data",
-			c.observed.DataLocation, filepath.Base(c.Settings.LocationFile))
+			c.observed.DataLocation, filepath.Base(c.Settings.Data.LocationFile))
 	case c.registry.survey.Previous != "":
 		return fmt.Sprintf("pods of another architecture still run (%s). Delete their StatefulSets", c.registry.survey.Previous)
 	}

@@ -14,7 +14,7 @@ import (
 
 // The lease of a master without replicas has no end. Another shard adds what is left to its own clock, which may be ahead.
 func TestReportsALeaseThatEnds(t *testing.T) {
-	c, o := newController(settings.Settings{Failover: true})
+	c, o := newController(settings.Settings{Election: settings.Election{Failover: true}})
 	c.Handle(0, mastership.Pods{{Name: "a-0", Expected: true, Presence: mastership.Exists}})
 	c.Handle(2*time.Second, detached(2*time.Second))
 	c.Handle(2*time.Second, Saved{o.records})

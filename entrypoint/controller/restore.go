@@ -51,7 +51,7 @@ func (c *Controller) beginRestore() {
 		if name == "" {
 			newer := false
 			if name, r.reason, newer = chooseBackup(c.Settings.Shard, shards, c.otherShards); newer {
-				c.Log.Warn("no backup is restored, because other shards hold data", "from", c.Settings.RestoreFrom)
+				c.Log.Warn("no backup is restored, because other shards hold data", "from", c.Settings.Data.RestoreFrom)
 				c.endRestore(backup.Chosen{})
 			}
 			if newer || r.reason != "" {
@@ -60,8 +60,8 @@ func (c *Controller) beginRestore() {
 		}
 	}
 	r.process, r.loads = c.observed.Process, false
-	r.reason = "restoring backup " + c.Settings.RestoreFrom
-	c.Log.Info("no pod holds data: restoring a backup", "from", c.Settings.RestoreFrom)
+	r.reason = "restoring backup " + c.Settings.Data.RestoreFrom
+	c.Log.Info("no pod holds data: restoring a backup", "from", c.Settings.Data.RestoreFrom)
 	c.Workers.FetchBackup(name, slices.Index(shards, c.Settings.Shard), len(shards))
 }
 
@@ -169,8 +169,8 @@ func (c *Controller) restoreFailed(err error) {
 	c.forgetBackup() // unless another shard has restored it, the next attempt may choose a better one
 	rest := min(firstRetry<<min(r.failures, 10), lastRetry)
 	r.process, r.after, r.failures = 0, c.now+rest, r.failures+1
-	r.reason = fmt.Sprintf("can't restore backup %s: %v", c.Settings.RestoreFrom, err)
-	c.Log.Error("can't restore a backup: trying again", "from", c.Settings.RestoreFrom, "error", err, "after", rest.String())
+	r.reason = fmt.Sprintf("can't restore backup %s: %v", c.Settings.Data.RestoreFrom, err)
+	c.Log.Error("can't restore a backup: trying again", "from", c.Settings.Data.RestoreFrom, "error", err, "after", rest.String())
 	c.step(mastership.Tick{})
 }
 
@@ -221,11 +221,11 @@ func (c *Controller) settleRestore() {
 		c.forgetBackup() // from now on it is outdated
 	}
 	r.reason = ""
-	if c.Settings.RestoreFrom == "" || r.settled {
+	if c.Settings.Data.RestoreFrom == "" || r.settled {
 		return
 	}
 	r.settled = true
 	if s.Leader == c.Settings.PodName && r.chosen.Name == "" {
-		c.Log.Info("no backup is restored, because the release has data of its own", "from", c.Settings.RestoreFrom)
+		c.Log.Info("no backup is restored, because the release has data of its own", "from", c.Settings.Data.RestoreFrom)
 	}
 }

@@ -29,14 +29,14 @@ func (c *Controller) SetSentinel(s Sentinel) {
 // updateSentinel updates what the Sentinel tells clients.
 func (c *Controller) updateSentinel() {
 	before, s := c.Sentinel.View(), c.Settings
-	v := &sentinel.View{Name: s.SentinelName, Master: before.Master, Epoch: before.Epoch, DownAfter: s.SentinelDownAfter}
+	v := &sentinel.View{Name: s.Sentinel.Name, Master: before.Master, Epoch: before.Epoch, DownAfter: s.Sentinel.DownAfter}
 	target := c.machine.Target()
 	if c.target(target).Address != "" { // the master accepts writes
-		v.Master, v.Epoch = c.instance(target.Pod, s.Port, s.TLS.Port), target.Term.Number
+		v.Master, v.Epoch = c.instance(target.Pod, s.Server.Port, s.TLS.Port), target.Term.Number
 	}
-	v.Master.Down = c.election.noMasterSince > 0 && c.now-c.election.noMasterSince > s.SentinelDownAfter
+	v.Master.Down = c.election.noMasterSince > 0 && c.now-c.election.noMasterSince > s.Sentinel.DownAfter
 	for _, pod := range c.registry.others() {
-		if n := c.instance(pod, s.Port, s.TLS.Port); n.Host != "" && n.ID != v.Master.ID {
+		if n := c.instance(pod, s.Server.Port, s.TLS.Port); n.Host != "" && n.ID != v.Master.ID {
 			v.Replicas = append(v.Replicas, n)
 		}
 	}
@@ -46,12 +46,12 @@ func (c *Controller) updateSentinel() {
 			continue
 		}
 		v.Voters++
-		if n := c.instance(pod, s.SentinelPort, s.TLS.SentinelPort); n.Host != "" {
+		if n := c.instance(pod, s.Sentinel.Port, s.TLS.SentinelPort); n.Host != "" {
 			v.Sentinels = append(v.Sentinels, n)
 		}
 	}
 	slices.SortFunc(v.Sentinels, func(a, b sentinel.Node) int { return strings.Compare(a.ID, b.ID) })
-	if v.Quorum = s.SentinelQuorum; v.Quorum == 0 {
+	if v.Quorum = s.Sentinel.Quorum; v.Quorum == 0 {
 		v.Quorum = v.Voters/2 + 1
 	}
 	c.Sentinel.SetView(v)
@@ -79,7 +79,7 @@ func (c *Controller) announceMaster() {
 		c.routes.announcedAt = c.now
 		own, _, _ := net.SplitHostPort(e.Announced)
 		term := target.Term.Number
-		c.Workers.Announce(fmt.Sprintf("%s,%d,%s,%d,%s,%s,%d,%d", own, s.SentinelAt(), sentinel.ID(s.ClusterID, pod), term, s.SentinelName, host, s.ServerAt(), term))
+		c.Workers.Announce(fmt.Sprintf("%s,%d,%s,%d,%s,%s,%d,%d", own, s.SentinelAt(), sentinel.ID(s.ClusterID, pod), term, s.Sentinel.Name, host, s.ServerAt(), term))
 		return
 	}
 }
@@ -92,7 +92,7 @@ func (c *Controller) instance(pod string, port, tlsPort int) sentinel.Node {
 	}
 	n := sentinel.Node{ID: sentinel.ID(s.ClusterID, pod), Silent: c.now - e.lastHeard, Offset: e.Position.Offset, Linked: e.Linked}
 	n.Host, _, _ = net.SplitHostPort(e.Announced)
-	n.Down = n.Silent > s.SentinelDownAfter || !e.witness && e.Role == RoleNone
+	n.Down = n.Silent > s.Sentinel.DownAfter || !e.witness && e.Role == RoleNone
 	if !s.TLS.Only() {
 		n.Port = port
 	}

@@ -242,7 +242,7 @@ func (c *Controller) machineStatus(l Observed) *mastership.Server {
 
 // Address returns the address of a pod's server.
 func Address(s settings.Settings) string {
-	return net.JoinHostPort(s.PodIP, strconv.Itoa(s.Port))
+	return net.JoinHostPort(s.PodIP, strconv.Itoa(s.Server.Port))
 }
 
 // Announced returns the "host:port" by which other servers name a pod's server to clients.

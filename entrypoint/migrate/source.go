@@ -25,7 +25,7 @@ type Source struct{ server }
 // At returns the external master from the settings. Without a password there is no login.
 func At(s settings.Settings) *Source {
 	return &Source{server{options: resp.Options{
-		Addr: s.External, Username: s.ExternalUsername, Password: s.ExternalPassword, TLS: s.Encryption(s.External), Timeout: timeout,
+		Addr: s.External.Address, Username: s.External.Username, Password: s.External.Password, TLS: s.Encryption(s.External.Address), Timeout: timeout,
 	}}}
 }
 

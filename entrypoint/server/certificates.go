@@ -26,7 +26,7 @@ func (w *watcher) encryptReplication(address string) bool {
 // reloadCertificate makes the server load a new certificate and new CAs. A certificate that it refuses is not used by the pod
 // either.
 func (w *watcher) reloadCertificate() {
-	store, dir := w.settings.TLS.Certs, w.settings.RunDir
+	store, dir := w.settings.TLS.Certs, w.settings.Server.RunDir
 	if store == nil || store.Bundle() == w.certs {
 		return
 	}
@@ -53,7 +53,7 @@ func (w *watcher) reloadCertificate() {
 func (w *watcher) setPlainPort(plain bool) {
 	port, encrypted := 0, "yes"
 	if plain {
-		port, encrypted = w.settings.Port, "no"
+		port, encrypted = w.settings.Server.Port, "no"
 	}
 	if port == w.plainPort {
 		return

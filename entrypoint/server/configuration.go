@@ -24,7 +24,7 @@ const ControlGroup = "/sys/fs/cgroup"
 // ReloadConfiguration reads the user's configuration files and the container's memory limit again.
 func (s *Server) ReloadConfiguration() error {
 	var lines strings.Builder
-	for _, file := range s.settings.ConfigFiles {
+	for _, file := range s.settings.Server.ConfigFiles {
 		content, err := os.ReadFile(file)
 		if err != nil {
 			return fmt.Errorf("read the configuration: %w", err)

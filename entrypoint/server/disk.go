@@ -34,7 +34,7 @@ func (w *watcher) persist() {
 		return // this status has news of the replication only
 	}
 	w.disk.noted = w.fullInfoAt
-	if w.status.Restored && w.settings.Persistence == settings.None && !w.disk.dropped {
+	if w.status.Restored && w.settings.Data.Persistence == settings.None && !w.disk.dropped {
 		w.disk.dropped = true
 		w.dir.Drop() // otherwise the next server would load it again
 	}
@@ -51,7 +51,7 @@ func (w *watcher) persist() {
 		w.status.UnwritableSince = w.now()
 	}
 	w.status.forks = w.dir.Position().Forks
-	aof, mode, history := i.Is("aof_enabled"), w.settings.Persistence, i["master_replid"]
+	aof, mode, history := i.Is("aof_enabled"), w.settings.Data.Persistence, i["master_replid"]
 	switch {
 	case !w.status.Master() && !w.status.Linked():
 	case !w.status.Master() && aof && w.status.UnwritableSince > 0 && w.freeDisk():

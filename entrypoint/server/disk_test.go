@@ -22,14 +22,14 @@ import (
 // A server becomes master again while it saves writes that only it has. The writes that it accepts then need another
 // snapshot.
 func TestKeepsWritesAfterTheSnapshot(t *testing.T) {
-	s := settings.Settings{RunDir: t.TempDir(), DataDir: t.TempDir()}
+	s := settings.Settings{Server: settings.Server{RunDir: t.TempDir()}, Data: settings.Data{Dir: t.TempDir()}}
 	l, err := net.Listen("unix", s.ServerSocket())
 	require.NoError(t, err)
 	defer l.Close()
 	go acceptAll(l)
-	dir, err := data.Open(s.DataDir, settings.RDB, 0)
+	dir, err := data.Open(s.Data.Dir, settings.RDB, 0)
 	require.NoError(t, err)
-	require.NoError(t, os.WriteFile(filepath.Join(s.DataDir, conf.SnapshotName), nil, 0o600))
+	require.NoError(t, os.WriteFile(filepath.Join(s.Data.Dir, conf.SnapshotName), nil, 0o600))
 	w := watcher{Server: New(Options{Settings: s, Log: slog.New(slog.DiscardHandler), Dir: dir})}
 	defer w.close()
 	newMaster := data.Position{HasData: true, Replid: "b"}

@@ -53,7 +53,7 @@ func (w *watcher) setMasterLogin(external bool) bool {
 		username = acl.Nobody
 	}
 	if external {
-		username, password = w.settings.ExternalUsername, w.settings.ExternalPassword
+		username, password = w.settings.External.Username, w.settings.External.Password
 	}
 	if !w.command("CONFIG", "SET", "masteruser", username) || !w.command("CONFIG", "SET", "masterauth", password) {
 		return false

@@ -200,10 +200,10 @@ func (w *watcher) minReplicas(d *Desired) int {
 		// last of these replicas restarts.
 		return max(0, min(d.MinReplicas, len(w.status.Info.Replicas())-1))
 	}
-	if w.settings.Failover || w.settings.Durability == settings.Replicated {
+	if w.settings.Election.Failover || w.settings.Proxy.Durability == settings.Replicated {
 		return d.MinReplicas
 	}
-	return max(d.MinReplicas, w.settings.MinReplicasToWrite)
+	return max(d.MinReplicas, w.settings.Replication.MinReplicasToWrite)
 }
 
 func (w *watcher) promote() bool {

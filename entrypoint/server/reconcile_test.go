@@ -12,6 +12,6 @@ import (
 )
 
 func TestCommandOfOneWordFails(t *testing.T) {
-	w := &watcher{Server: New(Options{Settings: settings.Settings{RunDir: t.TempDir()}, Log: slog.New(slog.DiscardHandler)})}
+	w := &watcher{Server: New(Options{Settings: settings.Settings{Server: settings.Server{RunDir: t.TempDir()}}, Log: slog.New(slog.DiscardHandler)})}
 	require.False(t, w.command("BGSAVE"))
 }

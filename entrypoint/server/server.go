@@ -276,7 +276,7 @@ func (s *Server) runProcess() (code int, stopped bool) {
 func (s *Server) newWatcher(start data.Start) *watcher {
 	// If the password changes meanwhile, it is applied again.
 	w := &watcher{Server: s, started: s.now(), masterPassword: s.settings.Login(acl.Replication), plainPort: s.settings.PlainPort()}
-	w.status = Status{Process: start.Process, Start: start, forks: start.Forks, Answered: s.now(), State: mastership.Loading, MinReplicas: s.settings.MinReplicasToWrite}
+	w.status = Status{Process: start.Process, Start: start, forks: start.Forks, Answered: s.now(), State: mastership.Loading, MinReplicas: s.settings.Replication.MinReplicasToWrite}
 	w.status.CommandsID = s.desired.Load().CommandsID // they were for the last process
 	if s.settings.Sharded() {
 		w.status.MinReplicas = mastership.Fenced
@@ -307,7 +307,7 @@ func (s *Server) Woken() bool {
 // writes nor replicas until its first commands.
 func (s *Server) start(start data.Start) (*process.Process, error) {
 	if s.settings.Sharded() {
-		if err := prepareNodes(s.settings.DataDir, s.settings.PodName); err != nil {
+		if err := prepareNodes(s.settings.Data.Dir, s.settings.PodName); err != nil {
 			return nil, err
 		}
 	}
@@ -322,11 +322,11 @@ func (s *Server) start(start data.Start) (*process.Process, error) {
 		return nil, err
 	}
 	if certs := s.settings.TLS.Certs; certs != nil {
-		if err := certs.Bundle().Write(s.settings.RunDir); err != nil {
+		if err := certs.Bundle().Write(s.settings.Server.RunDir); err != nil {
 			return nil, err
 		}
 	}
-	path := filepath.Join(s.settings.RunDir, "server.conf")
+	path := filepath.Join(s.settings.Server.RunDir, "server.conf")
 	if err := os.WriteFile(path, []byte(s.running+s.fixed), 0o600); err != nil {
 		return nil, fmt.Errorf("write the server's configuration: %w", err)
 	}

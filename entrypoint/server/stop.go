@@ -61,8 +61,8 @@ func (w *watcher) stop() int {
 // a file nothing is lost by trying.
 func (w *watcher) howToStop() string {
 	i := w.status.Info
-	only := w.settings.Persistence == settings.RDB
-	rejoins := w.settings.Persistence == settings.AOF && w.settings.DataVolume && w.status.replica() && w.status.SaveTime() < time.Until(w.deadline)
+	only := w.settings.Data.Persistence == settings.RDB
+	rejoins := w.settings.Data.Persistence == settings.AOF && w.settings.Data.Volume && w.status.replica() && w.status.SaveTime() < time.Until(w.deadline)
 	deleted := only && (w.status.Master() || w.status.Linked())
 	if !only && !rejoins || !data.HasData(i) && !deleted || w.status.Loading() || w.status.Syncing() {
 		return "NOSAVE"
@@ -87,7 +87,7 @@ func (w *watcher) shutdown(ctx context.Context, how string) string {
 	for pause := firstPause; ctx.Err() == nil; pause = min(2*pause, lastPause) {
 		_, err := w.tell(ctx, "SHUTDOWN", how)
 		var refused resp.Error
-		if errors.As(err, &refused) && how == "SAVE" && (w.settings.Persistence == settings.AOF && !savesFile(w.status.Info) || time.Since(began) > time.Until(w.deadline)) {
+		if errors.As(err, &refused) && how == "SAVE" && (w.settings.Data.Persistence == settings.AOF && !savesFile(w.status.Info) || time.Since(began) > time.Until(w.deadline)) {
 			w.log.Warn("the server can't save a snapshot: stopping it without", "error", err)
 			how = "NOSAVE"
 		}

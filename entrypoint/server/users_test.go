@@ -28,7 +28,7 @@ func TestGuests(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			require.NoError(t, os.WriteFile(file, []byte(tt.users), 0o600))
-			s := &Server{settings: settings.Settings{Password: tt.password, UsersFiles: []string{file}}, log: slog.New(slog.DiscardHandler), requests: requests{wake: make(chan struct{}, 1)}}
+			s := &Server{settings: settings.Settings{Password: tt.password, Server: settings.Server{UsersFiles: []string{file}}}, log: slog.New(slog.DiscardHandler), requests: requests{wake: make(chan struct{}, 1)}}
 			s.ReloadUsers()
 			require.Equal(t, tt.want, s.Guests())
 		})

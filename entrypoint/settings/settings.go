@@ -24,6 +24,7 @@
 //	HTTP_ADDRESS          probes, metrics, status (default ":9121")
 //	EXPORTER_NAMES        true to serve metrics under the names of redis_exporter, too (default false)
 //	CONTROL_ADDRESS       what peers ask of each other (default ":9122")
+//	KEY_FILE              file with the key by which the pods know each other (required beside MASTER)
 //	PASSWORD_FILE         file with the password of the default user; empty: no authentication
 //	PASSWORD_OVERLAP      how long the password before stays valid after a change (default 1h)
 //	USERS_FILES           ACL files, by comma, with more users of the server; read again when they change
@@ -140,60 +141,101 @@ const (
 
 // Settings is the validated configuration. The package comment describes the fields.
 type Settings struct {
-	PodName, PodIP, ClusterID   string
-	AnnounceHost                string
-	Role                        string
-	Shard                       string // the StatefulSet whose pods elect a master among them; "" if the release has no shards
-	Master                      string
-	PeersFile                   string
-	PeerServices                []string
-	PreviousServices            []string
-	LocationFile                string
-	HostsFile                   string
-	Server                      string
-	DataDir                     string
-	DataVolume, ReplicaVolumes  bool
-	RunDir                      string
-	Bind                        string
-	Port, BusPort, ControlPort  int
-	HTTPAddress, ControlAddress string
-	ExporterNames               bool
-	Key                         *Secret // only the release's pods have it
-	Password                    *Password
-	UsersFiles                  []string
-	External                    string
-	ExternalUsername            string
-	ExternalPassword            string
-	TLS                         TLS
-	ConfigFiles                 []string
-	MaxmemoryPercent            int
-	Persistence                 string
-	DisklessSyncDelay           int
-	EmptyMaster                 string
-	BootstrapWait, MaxLag       time.Duration
-	MinReplicasToWrite          int
-	MinReplicasMaxLag           time.Duration
-	ProxyAddress                string
-	ProxyHoldTimeout            time.Duration
-	ProxyMaxConnections         int
-	ProxyMaxPending             int
-	ProxyMaxStaleness           time.Duration // 0: no reads from replicas
-	Durability                  string
-	DurabilityTimeout           time.Duration
-	Failback                    string
-	Priority                    int
-	FailbackAfter               time.Duration
-	Failover                    bool
-	FailoverPolicy              string
-	SentinelsFile               string
-	SentinelPort                int
-	SentinelName                string
-	SentinelQuorum              int
-	SentinelDownAfter           time.Duration
-	Backup                      Store
-	RestoreFrom                 string
-	GracePeriod                 time.Duration
-	LogLevel                    slog.Level
+	PodName, PodIP string
+	AnnounceHost   string
+	ClusterID      string
+	Role           string
+	Shard          string // the StatefulSet whose pods elect a master among them; "" if the release has no shards
+	Master         string
+	Key            *Secret // only the release's pods have it
+	Password       *Password
+	HTTPAddress    string
+	ExporterNames  bool
+	GracePeriod    time.Duration
+	LogLevel       slog.Level
+
+	Peers       Peers
+	Server      Server
+	Data        Data
+	Replication Replication
+	Election    Election
+	Proxy       Proxy
+	Sentinel    Sentinels
+	External    External
+	TLS         TLS
+	Backup      Store
+}
+
+// Peers says how a pod finds and reaches the others.
+type Peers struct {
+	File                       string
+	Services, PreviousServices []string
+	HostsFile                  string
+	ControlAddress             string
+	ControlPort                int
+}
+
+// Server configures the pod's server.
+type Server struct {
+	Binary                  string
+	RunDir                  string
+	Bind                    string
+	Port, BusPort           int
+	ConfigFiles, UsersFiles []string
+	MaxmemoryPercent        int
+}
+
+// Data says where the data is kept, and how.
+type Data struct {
+	Dir                    string
+	Volume, ReplicaVolumes bool
+	Persistence            string
+	LocationFile           string
+	RestoreFrom            string
+}
+
+// Replication says how replicas sync, and when they count.
+type Replication struct {
+	DisklessSyncDelay  int
+	MaxLag             time.Duration
+	MinReplicasToWrite int
+	MinReplicasMaxLag  time.Duration
+}
+
+// Election says when another pod becomes master, and which.
+type Election struct {
+	Failover       bool
+	FailoverPolicy string
+	EmptyMaster    string
+	BootstrapWait  time.Duration
+	Failback       string
+	FailbackAfter  time.Duration
+	Priority       int
+}
+
+// Proxy configures the write endpoint.
+type Proxy struct {
+	Address                    string // "": there is none
+	HoldTimeout                time.Duration
+	MaxConnections, MaxPending int
+	MaxStaleness               time.Duration // 0: no reads from replicas
+	Durability                 string
+	DurabilityTimeout          time.Duration
+}
+
+// Sentinels configures the release's Sentinels.
+type Sentinels struct {
+	File      string // "": there are none
+	Port      int
+	Name      string
+	Quorum    int
+	DownAfter time.Duration
+}
+
+// External is a master outside the release.
+type External struct {
+	Address            string // "": there is none
+	Username, Password string
 }
 
 const prefix = "ENTRYPOINT_"
@@ -208,61 +250,78 @@ func Read(environ []string) (Settings, error) {
 		}
 	}
 	s := Settings{
-		PodName:             r.required("POD_NAME"),
-		PodIP:               r.address("POD_IP"),
-		ClusterID:           r.text("CLUSTER_ID", ""),
-		Role:                r.oneOf("ROLE", "", Master, Replica, Sentinel, Shard, Backup),
-		Master:              r.text("MASTER", ""),
-		PeersFile:           r.text("PEERS_FILE", ""),
-		PeerServices:        r.list("PEER_SERVICES"),
-		PreviousServices:    r.list("PREVIOUS_SERVICES"),
-		LocationFile:        r.text("LOCATION_FILE", ""),
-		HostsFile:           r.text("HOSTS_FILE", ""),
-		Server:              r.text("SERVER", ""),
-		DataDir:             r.text("DATA_DIR", "/data/valkey"),
-		DataVolume:          r.truth("DATA_VOLUME"),
-		ReplicaVolumes:      r.truth("REPLICA_VOLUMES"),
-		RunDir:              r.text("RUN_DIR", "/run/valkey"),
-		Bind:                r.text("BIND", "* -::*"),
-		Port:                r.number("PORT", 6379, 1, 65535),
-		HTTPAddress:         r.text("HTTP_ADDRESS", ":9121"),
-		ExporterNames:       r.truth("EXPORTER_NAMES"),
-		ControlAddress:      r.text("CONTROL_ADDRESS", ":9122"),
-		Key:                 r.secret("KEY_FILE", keyOverlap),
-		UsersFiles:          r.list("USERS_FILES"),
-		External:            r.text("EXTERNAL_MASTER", ""),
-		ExternalUsername:    r.text("EXTERNAL_USERNAME", ""),
-		ExternalPassword:    r.password("EXTERNAL_PASSWORD_FILE"),
-		TLS:                 r.encryption(r.values["EXTERNAL_MASTER"]),
-		ConfigFiles:         r.files("CONFIG_FILES"),
-		MaxmemoryPercent:    r.number("MAXMEMORY_PERCENT", 75, 0, 100),
-		Persistence:         r.oneOf("PERSISTENCE", None, AOF, RDB, None),
-		DisklessSyncDelay:   r.number("DISKLESS_SYNC_DELAY", 0, 0, 3600),
-		EmptyMaster:         r.oneOf("EMPTY_MASTER", Hold, Hold, Start),
-		BootstrapWait:       r.duration("BOOTSTRAP_WAIT", 30*time.Second, 0),
-		MaxLag:              r.duration("MAX_LAG", 10*time.Second, time.Second),
-		MinReplicasToWrite:  r.number("MIN_REPLICAS_TO_WRITE", 0, 0, 1000),
-		MinReplicasMaxLag:   r.duration("MIN_REPLICAS_MAX_LAG", 10*time.Second, time.Second),
-		ProxyAddress:        r.text("PROXY_ADDRESS", ""),
-		ProxyHoldTimeout:    r.duration("PROXY_HOLD_TIMEOUT", 5*time.Second, 100*time.Millisecond),
-		ProxyMaxConnections: r.number("PROXY_MAX_CONNECTIONS", 10000, 1, 1000000),
-		ProxyMaxPending:     r.number("PROXY_MAX_PENDING", 1<<20, 1<<16, 1<<30),
-		ProxyMaxStaleness:   r.duration("PROXY_MAX_STALENESS", 0, 100*time.Millisecond),
-		Durability:          r.oneOf("DURABILITY", Async, Async, Replicated),
-		DurabilityTimeout:   r.duration("DURABILITY_TIMEOUT", 2*time.Second, 10*time.Millisecond),
-		Failback:            r.oneOf("FAILBACK", Auto, Auto, Never),
-		Priority:            r.number("PRIORITY", 100, 0, 1000000),
-		FailbackAfter:       r.duration("FAILBACK_AFTER", 60*time.Second, 0),
-		Failover:            r.truth("FAILOVER"),
-		FailoverPolicy:      r.oneOf("FAILOVER_POLICY", Safe, Safe, Available),
-		SentinelsFile:       r.text("SENTINELS_FILE", ""),
-		SentinelPort:        r.number("SENTINEL_PORT", 26379, 1, 65535),
-		SentinelName:        r.text("SENTINEL_NAME", "mymaster"),
-		SentinelQuorum:      r.number("SENTINEL_QUORUM", 0, 0, 1000),
-		SentinelDownAfter:   r.duration("SENTINEL_DOWN_AFTER", 1500*time.Millisecond, 1500*time.Millisecond),
-		RestoreFrom:         r.text("RESTORE_FROM", ""),
-		GracePeriod:         r.duration("GRACE_PERIOD", 30*time.Second, 5*time.Second),
-		LogLevel:            r.level("LOG_LEVEL"),
+		PodName:       r.required("POD_NAME"),
+		PodIP:         r.address("POD_IP"),
+		ClusterID:     r.text("CLUSTER_ID", ""),
+		Role:          r.oneOf("ROLE", "", Master, Replica, Sentinel, Shard, Backup),
+		Master:        r.text("MASTER", ""),
+		HTTPAddress:   r.text("HTTP_ADDRESS", ":9121"),
+		ExporterNames: r.truth("EXPORTER_NAMES"),
+		Key:           r.secret("KEY_FILE", keyOverlap),
+		TLS:           r.encryption(r.values["EXTERNAL_MASTER"]),
+		GracePeriod:   r.duration("GRACE_PERIOD", 30*time.Second, 5*time.Second),
+		LogLevel:      r.level("LOG_LEVEL"),
+		Peers: Peers{
+			File:             r.text("PEERS_FILE", ""),
+			Services:         r.list("PEER_SERVICES"),
+			PreviousServices: r.list("PREVIOUS_SERVICES"),
+			HostsFile:        r.text("HOSTS_FILE", ""),
+			ControlAddress:   r.text("CONTROL_ADDRESS", ":9122"),
+		},
+		Data: Data{
+			LocationFile:   r.text("LOCATION_FILE", ""),
+			Dir:            r.text("DATA_DIR", "/data/valkey"),
+			Volume:         r.truth("DATA_VOLUME"),
+			ReplicaVolumes: r.truth("REPLICA_VOLUMES"),
+			Persistence:    r.oneOf("PERSISTENCE", None, AOF, RDB, None),
+			RestoreFrom:    r.text("RESTORE_FROM", ""),
+		},
+		Server: Server{
+			Binary:           r.text("SERVER", ""),
+			RunDir:           r.text("RUN_DIR", "/run/valkey"),
+			Bind:             r.text("BIND", "* -::*"),
+			Port:             r.number("PORT", 6379, 1, 65535),
+			BusPort:          r.number("BUS_PORT", 16379, 1, 65535),
+			UsersFiles:       r.list("USERS_FILES"),
+			ConfigFiles:      r.files("CONFIG_FILES"),
+			MaxmemoryPercent: r.number("MAXMEMORY_PERCENT", 75, 0, 100),
+		},
+		External: External{
+			Address:  r.text("EXTERNAL_MASTER", ""),
+			Username: r.text("EXTERNAL_USERNAME", ""),
+			Password: r.password("EXTERNAL_PASSWORD_FILE"),
+		},
+		Replication: Replication{
+			DisklessSyncDelay:  r.number("DISKLESS_SYNC_DELAY", 0, 0, 3600),
+			MaxLag:             r.duration("MAX_LAG", 10*time.Second, time.Second),
+			MinReplicasToWrite: r.number("MIN_REPLICAS_TO_WRITE", 0, 0, 1000),
+			MinReplicasMaxLag:  r.duration("MIN_REPLICAS_MAX_LAG", 10*time.Second, time.Second),
+		},
+		Election: Election{
+			EmptyMaster:    r.oneOf("EMPTY_MASTER", Hold, Hold, Start),
+			BootstrapWait:  r.duration("BOOTSTRAP_WAIT", 30*time.Second, 0),
+			Failback:       r.oneOf("FAILBACK", Auto, Auto, Never),
+			Priority:       r.number("PRIORITY", 100, 0, 1000000),
+			FailbackAfter:  r.duration("FAILBACK_AFTER", 60*time.Second, 0),
+			Failover:       r.truth("FAILOVER"),
+			FailoverPolicy: r.oneOf("FAILOVER_POLICY", Safe, Safe, Available),
+		},
+		Proxy: Proxy{
+			Address:           r.text("PROXY_ADDRESS", ""),
+			HoldTimeout:       r.duration("PROXY_HOLD_TIMEOUT", 5*time.Second, 100*time.Millisecond),
+			MaxConnections:    r.number("PROXY_MAX_CONNECTIONS", 10000, 1, 1000000),
+			MaxPending:        r.number("PROXY_MAX_PENDING", 1<<20, 1<<16, 1<<30),
+			MaxStaleness:      r.duration("PROXY_MAX_STALENESS", 0, 100*time.Millisecond),
+			Durability:        r.oneOf("DURABILITY", Async, Async, Replicated),
+			DurabilityTimeout: r.duration("DURABILITY_TIMEOUT", 2*time.Second, 10*time.Millisecond),
+		},
+		Sentinel: Sentinels{
+			File:      r.text("SENTINELS_FILE", ""),
+			Port:      r.number("SENTINEL_PORT", 26379, 1, 65535),
+			Name:      r.text("SENTINEL_NAME", "mymaster"),
+			Quorum:    r.number("SENTINEL_QUORUM", 0, 0, 1000),
+			DownAfter: r.duration("SENTINEL_DOWN_AFTER", 1500*time.Millisecond, 1500*time.Millisecond),
+		},
 	}
 	if password := r.secret("PASSWORD_FILE", r.duration("PASSWORD_OVERLAP", time.Hour, 0)); password != nil {
 		s.Password = NewPassword(password)
@@ -270,58 +329,54 @@ func Read(environ []string) (Settings, error) {
 	if s.Master != "" && s.Key == nil {
 		r.fail("KEY_FILE", "is required beside %sMASTER: the pods know each other by this key", prefix)
 	}
-	s.Failover = s.Failover || s.SentinelsFile != ""
+	s.Election.Failover = s.Election.Failover || s.Sentinel.File != ""
 	s.AnnounceHost = r.host("ANNOUNCE_HOST", s.PodIP)
-	s.BusPort = r.number("BUS_PORT", 16379, 1, 65535)
-	s.ControlPort = r.portOf("CONTROL_ADDRESS", s.ControlAddress)
+	s.Peers.ControlPort = r.portOf("CONTROL_ADDRESS", s.Peers.ControlAddress)
 	r.portOf("HTTP_ADDRESS", s.HTTPAddress)
 	if s.Role != Master && s.Master == "" {
 		r.fail("MASTER", "is required for a %s: the host name of the pod that begins as master", s.Role)
 	}
-	if s.Master != "" && s.PeersFile == "" && s.Role != Backup {
+	if s.Master != "" && s.Peers.File == "" && s.Role != Backup {
 		r.fail("PEERS_FILE", "is required beside %sMASTER: the master asks all of them before it starts", prefix)
 	}
 	if s.Master != "" && s.PodIP == "" {
 		r.fail("POD_IP", "is required beside %sMASTER: peers and servers know a pod by the address that it announces", prefix)
 	}
-	if s.ProxyAddress != "" {
-		r.portOf("PROXY_ADDRESS", s.ProxyAddress)
+	if s.Proxy.Address != "" {
+		r.portOf("PROXY_ADDRESS", s.Proxy.Address)
 	}
 	if s.Role == Shard {
 		s.Shard = cluster.Shard(s.PodName)
 	}
 	r.checkExternal(s)
 	s.Backup = r.store(s)
-	if (s.Role == Replica || s.Role == Shard) && !s.DataVolume {
+	if (s.Role == Replica || s.Role == Shard) && !s.Data.Volume {
 		// Its files would be lost with the pod anyway.
-		s.Persistence = None
+		s.Data.Persistence = None
 	}
 	return s, errors.Join(r.errs...)
 }
 
 // checkExternal checks the settings for an external master.
 func (r *reader) checkExternal(s Settings) {
-	if s.External == "" {
+	if s.External.Address == "" {
 		return
 	}
-	host, port, err := net.SplitHostPort(s.External)
+	host, port, err := net.SplitHostPort(s.External.Address)
 	number, portErr := strconv.Atoi(port)
 	if err != nil || portErr != nil || host == "" || number < 1 || number > 65535 || strings.ContainsAny(host, " ,\"'\\\r\n\t") {
-		r.fail("EXTERNAL_MASTER", "is %q: use a host and a port, such as old-redis:6379", s.External)
+		r.fail("EXTERNAL_MASTER", "is %q: use a host and a port, such as old-redis:6379", s.External.Address)
 	}
-	if s.Role == Master && !s.DataVolume {
+	if s.Role == Master && !s.Data.Volume {
 		r.fail("EXTERNAL_MASTER", "needs %sDATA_VOLUME: a pod that forgets that it was promoted would follow the old master again", prefix)
 	}
 }
 
 // Sentinels reports whether the release has Sentinels.
-func (s Settings) Sentinels() bool { return s.SentinelsFile != "" }
+func (s Settings) Sentinels() bool { return s.Sentinel.File != "" }
 
 // Sharded reports whether the release has several masters, each for a part of the keys.
 func (s Settings) Sharded() bool { return s.Shard != "" }
-
-// Reserve reports whether this pod may be master only if no other pod can be.
-func (s Settings) Reserve() bool { return s.Failover && s.Priority == 0 }
 
 // Location returns the name of the place where this release keeps its data: see LOCATION_FILE.
 func (s Settings) Location() string {
@@ -333,7 +388,7 @@ func (s Settings) Location() string {
 }
 
 // Moves reports whether any pod can be master. Clients then reach the master through the write endpoint.
-func (s Settings) Moves() bool { return s.ProxyAddress != "" }
+func (s Settings) Moves() bool { return s.Proxy.Address != "" }
 
 // Named reports whether Sentinels tell clients names, not addresses.
 func (s Settings) Named() bool { return s.AnnounceHost != s.PodIP }
@@ -357,7 +412,7 @@ func (s Settings) PasswordsOf(user string) []string {
 func (s Settings) Login(user string) string { return s.PasswordsOf(user)[0] }
 
 // ServerSocket returns the path of the server's local socket.
-func (s Settings) ServerSocket() string { return filepath.Join(s.RunDir, "server.sock") }
+func (s Settings) ServerSocket() string { return filepath.Join(s.Server.RunDir, "server.sock") }
 
 // Standalone reports whether the release has only this server.
 func (s Settings) Standalone() bool { return s.Master == "" }

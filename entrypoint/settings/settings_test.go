@@ -22,11 +22,11 @@ func TestReadDefaults(t *testing.T) {
 	s, err := Read([]string{"ENTRYPOINT_POD_NAME=v-master-0", "ENTRYPOINT_ROLE=master", "PATH=/bin", "VALKEY_PORT=tcp://10.0.0.1:6379"})
 	require.NoError(t, err)
 	require.True(t, s.Standalone())
-	require.Equal(t, 6379, s.Port)
-	require.Equal(t, 9122, s.ControlPort)
+	require.Equal(t, 6379, s.Server.Port)
+	require.Equal(t, 9122, s.Peers.ControlPort)
 	require.Equal(t, "/run/valkey/server.sock", s.ServerSocket())
-	require.Equal(t, Hold, s.EmptyMaster)
-	require.Equal(t, 30*time.Second, s.BootstrapWait)
+	require.Equal(t, Hold, s.Election.EmptyMaster)
+	require.Equal(t, 30*time.Second, s.Election.BootstrapWait)
 	require.Equal(t, slog.LevelInfo, s.LogLevel)
 	require.Empty(t, s.Password)
 }
@@ -40,11 +40,11 @@ func TestReadAll(t *testing.T) {
 		"ENTRYPOINT_PERSISTENCE=aof", "ENTRYPOINT_POD_IP=fd00::1", "ENTRYPOINT_CONTROL_ADDRESS=127.0.0.2:7000", "ENTRYPOINT_LOG_LEVEL=debug",
 	})
 	require.NoError(t, err)
-	require.Equal(t, []string{"a", "b"}, s.PeerServices)
+	require.Equal(t, []string{"a", "b"}, s.Peers.Services)
 	require.Equal(t, "s3cret=x ", s.Password.Text())
-	require.Equal(t, []string{conf, conf}, s.ConfigFiles)
-	require.Equal(t, 7000, s.ControlPort)
-	require.Equal(t, None, s.Persistence, "a replica without a volume persists nothing")
+	require.Equal(t, []string{conf, conf}, s.Server.ConfigFiles)
+	require.Equal(t, 7000, s.Peers.ControlPort)
+	require.Equal(t, None, s.Data.Persistence, "a replica without a volume persists nothing")
 	require.Equal(t, slog.LevelDebug, s.LogLevel)
 }
 
@@ -76,9 +76,9 @@ func TestReadExternal(t *testing.T) {
 	master := []string{"ENTRYPOINT_POD_NAME=v-master-0", "ENTRYPOINT_ROLE=master", "ENTRYPOINT_DATA_VOLUME=true"}
 	s, err := Read(append(master, "ENTRYPOINT_EXTERNAL_MASTER=[fd00::1]:7000", "ENTRYPOINT_EXTERNAL_USERNAME=copier", "ENTRYPOINT_EXTERNAL_PASSWORD_FILE="+write(t, "old\n")))
 	require.NoError(t, err)
-	require.Equal(t, "[fd00::1]:7000", s.External)
-	require.Equal(t, "copier", s.ExternalUsername)
-	require.Equal(t, "old", s.ExternalPassword)
+	require.Equal(t, "[fd00::1]:7000", s.External.Address)
+	require.Equal(t, "copier", s.External.Username)
+	require.Equal(t, "old", s.External.Password)
 
 	tests := []struct {
 		name    string

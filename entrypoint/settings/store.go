@@ -31,7 +31,7 @@ func (r *reader) store(s Settings) Store {
 	b.Endpoint = r.text("BACKUP_ENDPOINT", map[string]string{
 		S3: "https://s3." + b.Region + ".amazonaws.com", GCS: "https://storage.googleapis.com",
 	}[b.Kind])
-	if b.Bucket == "" && (s.Role == Backup || s.RestoreFrom != "") {
+	if b.Bucket == "" && (s.Role == Backup || s.Data.RestoreFrom != "") {
 		r.fail("BACKUP_BUCKET", "is required for a backup")
 	}
 	return b

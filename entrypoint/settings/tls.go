@@ -60,7 +60,7 @@ func (r *reader) encryption(external string) TLS {
 func (s Settings) Encryption(address string) *tls.Config {
 	_, port, _ := net.SplitHostPort(address)
 	switch {
-	case address == s.External:
+	case address == s.External.Address:
 		return s.TLS.External
 	case s.TLS.Certs != nil && port == strconv.Itoa(s.TLS.Port):
 		return s.TLS.Certs.Client()
@@ -80,7 +80,7 @@ func (s Settings) SentinelAt() int {
 	if s.TLS.Only() {
 		return s.TLS.SentinelPort
 	}
-	return s.SentinelPort
+	return s.Sentinel.Port
 }
 
 // ServerAt returns the port of this pod's server that Sentinels announce to clients.
@@ -88,7 +88,7 @@ func (s Settings) ServerAt() int {
 	if s.TLS.Only() {
 		return s.TLS.Port
 	}
-	return s.Port
+	return s.Server.Port
 }
 
 // PlainPort is where the server listens without TLS when it starts; 0: nowhere.
@@ -96,5 +96,5 @@ func (s Settings) PlainPort() int {
 	if s.TLS.Only() {
 		return 0
 	}
-	return s.Port
+	return s.Server.Port
 }

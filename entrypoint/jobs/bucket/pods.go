@@ -74,7 +74,7 @@ func settled(shards []shard, since time.Duration) error {
 // survey sends a Record to all pods, and returns their answers.
 func (j Job) survey(ctx context.Context, record backup.Record) ([]shard, error) {
 	s := j.Settings
-	directory := peer.Directory{PeersFile: s.PeersFile, HostsFile: s.HostsFile}
+	directory := peer.Directory{PeersFile: s.Peers.File, HostsFile: s.Peers.HostsFile}
 	hosts, err := directory.Names()
 	if err != nil {
 		return nil, err
@@ -129,7 +129,7 @@ func (j Job) ask(ctx context.Context, host peer.Host, record backup.Record) (pod
 	if len(host.Addresses) == 0 {
 		return pod, fmt.Errorf("%s has no address", host.Name)
 	}
-	client := peer.NewClient(peer.NewKey(j.Settings.ClusterID, j.Settings.Key.Texts), j.Settings.ControlPort)
+	client := peer.NewClient(peer.NewKey(j.Settings.ClusterID, j.Settings.Key.Texts), j.Settings.Peers.ControlPort)
 	err = client.Ask(ctx, host.Addresses[0], backup.Note{Backup: &record}, &pod)
 	return pod, err
 }

@@ -93,7 +93,7 @@ func (p promotion) run(ctx context.Context, order migrate.Order) error {
 
 // thisPod returns a client and an address for process 1 of this pod.
 func thisPod(s settings.Settings) (client *peer.Client, host string, err error) {
-	host, port, err := net.SplitHostPort(s.ControlAddress)
+	host, port, err := net.SplitHostPort(s.Peers.ControlAddress)
 	if err != nil {
 		return nil, "", fmt.Errorf("find this pod's own process: %w", err)
 	}
@@ -119,7 +119,7 @@ func (p promotion) alreadyPromoted(ctx context.Context, s migrate.Status) error 
 
 // explain prints the state of the old server, and what the operator still has to do.
 func (p promotion) explain(ctx context.Context, origin string, fence migrate.Fence) {
-	if fence == migrate.FenceSource && origin == p.settings.External {
+	if fence == migrate.FenceSource && origin == p.settings.External.Address {
 		p.explainFence(ctx)
 	}
 	fmt.Fprintln(p.stdout, "take externalMaster out of the values with the next upgrade")
@@ -132,11 +132,11 @@ func (p promotion) explainFence(ctx context.Context) {
 	undo := migrate.Undo(fenced)
 	switch {
 	case err != nil:
-		fmt.Fprintf(p.stdout, "%s can't be asked any more whether it refuses writes: %v\n", p.settings.External, err)
+		fmt.Fprintf(p.stdout, "%s can't be asked any more whether it refuses writes: %v\n", p.settings.External.Address, err)
 	case undo == "":
-		fmt.Fprintf(p.stdout, "%s accepts writes again, but this release does not get them: stop that server\n", p.settings.External)
+		fmt.Fprintf(p.stdout, "%s accepts writes again, but this release does not get them: stop that server\n", p.settings.External.Address)
 	default:
-		fmt.Fprintf(p.stdout, "%s keeps its data and refuses writes until it is restarted; to go back to it: %s\n", p.settings.External, undo)
+		fmt.Fprintf(p.stdout, "%s keeps its data and refuses writes until it is restarted; to go back to it: %s\n", p.settings.External.Address, undo)
 		if state, err := source.Status(ctx); err == nil && !state.Release.Since(migrate.RefusesScripts, 0) {
 			fmt.Fprintf(p.stdout, "it is %s, which does not refuse what scripts (EVAL) write: stop clients that use them\n", state.Release)
 		}

@@ -49,9 +49,9 @@ func repair(ctx context.Context, args, environ []string, stdout io.Writer) error
 	case done.File == "" && len(args) == 0:
 		fmt.Fprintln(stdout, "the data is not damaged: the server tries to load it again. If it can't, it is older than its data, or the disk fails")
 	case len(args) > 0:
-		fmt.Fprintf(stdout, "the damaged files were renamed to ….damaged in %s: the server starts without them\n", s.DataDir)
+		fmt.Fprintf(stdout, "the damaged files were renamed to ….damaged in %s: the server starts without them\n", s.Data.Dir)
 	default:
-		fmt.Fprintf(stdout, "%s: the server loads the first %d bytes. The other %d bytes are damaged, or came later: they are kept as ….damaged in %s\n", done.File, done.Kept, done.Lost, s.DataDir)
+		fmt.Fprintf(stdout, "%s: the server loads the first %d bytes. The other %d bytes are damaged, or came later: they are kept as ….damaged in %s\n", done.File, done.Kept, done.Lost, s.Data.Dir)
 	}
 	return nil
 }

@@ -58,7 +58,7 @@ func (d *download) fetch(ctx context.Context, s settings.Settings, name string, 
 	if err != nil {
 		return false, err
 	}
-	store, from := store.At(s.RestoreFrom)
+	store, from := store.At(s.Data.RestoreFrom)
 	m, err := store.Find(ctx, cmp.Or(name, from))
 	if err != nil {
 		return false, err
@@ -72,7 +72,7 @@ func (d *download) fetch(ctx context.Context, s settings.Settings, name string, 
 	if shard < 0 || shard >= len(m.Snapshots) { // negative: it is being removed
 		return true, nil // the other shards will move keys to it
 	}
-	path := filepath.Join(s.DataDir, data.Restored)
+	path := filepath.Join(s.Data.Dir, data.Restored)
 	if err := d.save(ctx, store, m, m.Snapshots[shard], path); err != nil {
 		os.Remove(path)
 		return false, err

@@ -112,27 +112,30 @@ func (p *pod) begin() {
 // settingsOf returns what the chart's values mean for a pod.
 func (w *world) settingsOf(p *pod) settings.Settings {
 	s := settings.Settings{
-		PodName: p.name, PodIP: p.ip, Role: settings.Replica, Master: names[0], Port: port, ProxyAddress: "any", RunDir: "run",
-		DataVolume: w.volumes, ReplicaVolumes: w.volumes, Failover: w.failover, FailoverPolicy: settings.Safe, BootstrapWait: 30 * second,
-		Failback: settings.Never, Priority: 100, MinReplicasToWrite: w.confirm, EmptyMaster: settings.Hold, GracePeriod: w.grace, MaxLag: 10 * second,
+		PodName: p.name, PodIP: p.ip, Role: settings.Replica, Master: names[0], GracePeriod: w.grace,
+		Server:      settings.Server{Port: port, RunDir: "run"},
+		Proxy:       settings.Proxy{Address: "any"},
+		Data:        settings.Data{Volume: w.volumes, ReplicaVolumes: w.volumes},
+		Election:    settings.Election{Failover: w.failover, FailoverPolicy: settings.Safe, BootstrapWait: 30 * second, Failback: settings.Never, Priority: 100, EmptyMaster: settings.Hold},
+		Replication: settings.Replication{MinReplicasToWrite: w.confirm, MaxLag: 10 * second},
 	}
 	if p.slot == 0 {
 		s.Role = settings.Master
 	}
 	if p.witness {
-		s.Role, s.ProxyAddress = settings.Sentinel, ""
+		s.Role, s.Proxy.Address = settings.Sentinel, ""
 	}
 	if w.sentinels {
-		s.SentinelsFile = "any"
+		s.Sentinel.File = "any"
 	}
 	if w.reserve&(1<<p.slot) != 0 {
-		s.Priority = 0
+		s.Election.Priority = 0
 	}
 	if w.failback > 0 {
-		s.Failback, s.FailbackAfter = settings.Auto, w.failback
+		s.Election.Failback, s.Election.FailbackAfter = settings.Auto, w.failback
 	}
 	if w.giveUp > 0 {
-		s.FailoverPolicy, s.BootstrapWait = settings.Available, w.giveUp
+		s.Election.FailoverPolicy, s.Election.BootstrapWait = settings.Available, w.giveUp
 	}
 	return s
 }
