@@ -155,9 +155,9 @@ func settled(t *testing.T, pods []*pod) (master *pod) {
 		for _, p := range pods {
 			s := p.Status()
 			switch {
-			case s.State == "master" && s.Role == "master" && master == nil && len(s.InSync) == len(pods)-1:
+			case s.State == "master" && s.Role == "master" && master == nil && len(s.Replication.InSync) == len(pods)-1:
 				master = p
-			case s.State != "replica" || !s.LinkUp:
+			case s.State != "replica" || !s.Replication.LinkUp:
 				return fmt.Errorf("%s is %s (%s): %s", s.Pod, s.State, s.Role, s.Reason)
 			}
 		}

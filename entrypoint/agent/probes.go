@@ -10,7 +10,6 @@ import (
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/clock"
 	"github.com/helm-valkey/helm-valkey/entrypoint/controller"
-	"github.com/helm-valkey/helm-valkey/entrypoint/data"
 	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
 	"github.com/helm-valkey/helm-valkey/entrypoint/metrics"
 	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
@@ -92,114 +91,6 @@ func (a *Agent) ready(s *controller.Snapshot) error {
 		return fmt.Errorf("%s behind %s", (clock.Now() - s.Behind.Since).Round(time.Second), s.Leader)
 	}
 	return nil
-}
-
-// Status is a pod's status for people.
-type Status struct {
-	Pod          string                  `json:"pod"`
-	Role         string                  `json:"role"` // of its server: master, replica, or none while none runs
-	State        string                  `json:"state"`
-	Reason       string                  `json:"reason,omitempty"`
-	Ready        bool                    `json:"ready"`
-	Unready      string                  `json:"unready,omitempty"`   // why not
-	Elsewhere    bool                    `json:"elsewhere,omitempty"` // it waits because the release has its data elsewhere
-	Leaving      bool                    `json:"leaving,omitempty"`   // told to stop
-	Term         uint64                  `json:"term"`                // of the master that it follows
-	Leader       string                  `json:"leader"`
-	Members      []mastership.Member     `json:"members"`
-	InSync       []string                `json:"inSync,omitempty"` // a master's replicas
-	Address      string                  `json:"address"`
-	Engine       string                  `json:"engine"`
-	Release      string                  `json:"release"`
-	Persistence  string                  `json:"persistence"`
-	DataVolume   bool                    `json:"dataVolume"`
-	Memory       int64                   `json:"memory"`              // in use, in bytes
-	MaxMemory    int64                   `json:"maxMemory"`           // maxmemory; 0: no limit
-	Evicts       bool                    `json:"evicts"`              // at the limit, the server evicts keys instead of refusing writes
-	DiskFails    bool                    `json:"diskFails,omitempty"` // the server can't write its files
-	Damaged      bool                    `json:"damaged,omitempty"`   // no server runs, because it can't load its data
-	Clients      int64                   `json:"clients"`             // of the server
-	MaxClients   int64                   `json:"maxClients"`
-	Proxied      int                     `json:"proxied"` // clients of the write endpoint
-	MaxProxied   int                     `json:"maxProxied"`
-	Operations   int64                   `json:"operations"` // a second
-	Keys         int64                   `json:"keys"`
-	HasData      bool                    `json:"hasData"`
-	LinkUp       bool                    `json:"linkUp"`
-	Syncing      bool                    `json:"syncing"`
-	Loading      bool                    `json:"loading"`
-	Lag          int64                   `json:"lag"` // how many seconds a replica is behind; 0 or 1 is normal
-	Replid       string                  `json:"replid"`
-	Replid2      string                  `json:"replid2"`
-	Offset       int64                   `json:"offset"`
-	SecondOffset int64                   `json:"secondOffset"`
-	Peers        []controller.PeerStatus `json:"peers"`
-	Slots        *metrics.Slots          `json:"slots,omitempty"`         // of a release with shards
-	Users        []string                `json:"users,omitempty"`         // what is wrong with the server's users
-	Config       []string                `json:"configuration,omitempty"` // settings that the server does not use yet, and why
-	Changed      map[string]string       `json:"changed,omitempty"`       // settings that clients have made at run time
-	Certificate  *Certificate            `json:"certificate,omitempty"`   // with TLS
-	External     *External               `json:"external,omitempty"`      // while the release follows an external master
-	Origin       string                  `json:"origin,omitempty"`        // the same once it is promoted
-	Loss         mastership.Loss         `json:"loss,omitzero"`           // the last mastership whose writes are lost
-}
-
-// Certificate is that of the pod's server.
-type Certificate struct {
-	Expires time.Time `json:"expires"`
-	Problem string    `json:"problem,omitempty"`
-}
-
-// External is the state of replication from the external master. Only the pod that follows it knows more than the
-// address.
-type External struct {
-	Address string `json:"address"`
-	LinkUp  bool   `json:"linkUp"`
-	Lag     int64  `json:"lag"` // in bytes
-	Problem string `json:"problem,omitempty"`
-}
-
-// Status returns the status as of the last snapshot.
-func (a *Agent) Status() Status {
-	s := a.snapshot()
-	l, i := s.Observed, s.Observed.Info
-	status := Status{
-		Pod: a.settings.PodName, Role: controller.RoleOf(l), State: s.State, Reason: s.Reason, Elsewhere: s.Elsewhere, Leaving: s.Leaving,
-		Term: s.Promised.Number, Leader: s.Leader, Members: s.Members, InSync: s.InSync, Address: controller.Address(a.settings),
-		Engine: a.release.Engine, Release: a.release.Version(), Persistence: a.settings.Data.Persistence, DataVolume: a.settings.Data.Volume,
-		Memory: i.Int("used_memory"), MaxMemory: i.Int("maxmemory"), Evicts: i["maxmemory_policy"] != "noeviction",
-		DiskFails: l.UnwritableSince > 0, Damaged: l.Damaged,
-		Clients: i.Int("connected_clients"), MaxClients: i.Int("maxclients"), Operations: i.Int("instantaneous_ops_per_sec"),
-		Keys: i.Keys(), HasData: data.HasData(i), LinkUp: l.Linked(), Syncing: l.Syncing(), Loading: l.Loading(),
-		Replid: i["master_replid"], Replid2: i["master_replid2"], Offset: i.Int("master_repl_offset"), SecondOffset: i.Int("second_repl_offset"),
-		Peers: s.Peers, Slots: s.Slots, Loss: s.Loss,
-		Users: l.UserProblems, Config: l.ConfigProblems, Changed: l.ClientSettings,
-	}
-	if err := a.ready(s); err != nil {
-		status.Unready = err.Error()
-	}
-	status.Ready = status.Unready == ""
-	if s.Leader != "" && s.Behind.Since > 0 {
-		status.Lag = int64((clock.Now() - s.Behind.Since).Seconds())
-	}
-	if a.endpoint != nil {
-		status.Proxied, status.MaxProxied = a.endpoint.Stats().Connections, a.settings.Proxy.MaxConnections
-	}
-	switch {
-	case !s.Copies:
-		status.Origin = s.Source
-	case s.State == mastership.StateFollowing:
-		status.External = &External{Address: s.Source, LinkUp: l.Linked(), Lag: s.Lag(), Problem: s.Survey.Problem(a.release)}
-	default:
-		status.External = &External{Address: cmp.Or(s.Source, a.settings.External.Address)}
-	}
-	if certs := a.settings.TLS.Certs; certs != nil {
-		status.Certificate = &Certificate{Expires: certs.Expires(), Problem: certs.Problem()}
-	}
-	if s.Copies {
-		status.Term = 0 // the release has no master of its own
-	}
-	return status
 }
 
 // Metrics returns the pod's metrics as of the last snapshot.

@@ -55,7 +55,7 @@ func TestStatus(t *testing.T) {
 	var r status.Release
 	require.NoError(t, json.Unmarshal([]byte(stdout), &r))
 	require.Len(t, r.Problems, 2)
-	require.EqualValues(t, 10, r.Pods[0].Server.Keys)
+	require.EqualValues(t, 10, r.Pods[0].Server.Data.Keys)
 	require.Equal(t, "10.0.1.2:6379", r.Pods[len(r.Pods)-1].Sentinel.Master)
 }
 

@@ -28,8 +28,11 @@ func requireFields(t *testing.T, read, sent reflect.Type) {
 	for i := range read.NumField() {
 		field := read.Field(i)
 		require.Contains(t, fields, key(field))
-		if field.Type.Kind() == reflect.Pointer {
+		switch kind := field.Type.Kind(); {
+		case kind == reflect.Pointer:
 			requireFields(t, field.Type.Elem(), fields[key(field)].Elem())
+		case kind == reflect.Struct && field.Type != fields[key(field)]:
+			requireFields(t, field.Type, fields[key(field)])
 		}
 	}
 }

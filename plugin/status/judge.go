@@ -91,7 +91,7 @@ func (r *Release) master(group string) *Pod {
 			continue
 		case s == nil:
 			continue
-		case s.Damaged:
+		case s.Data.Damaged:
 			runbook = damaged
 			reason, fix = advice(s.Reason)
 		case s.Leader == "" || s.State == "fenced":
@@ -223,17 +223,17 @@ func (r *Release) loss(p *Pod, now time.Time) {
 func (r *Release) limits(p *Pod) {
 	s := p.Server
 	full := func(used, limit int64) bool { return limit > 0 && float64(used) > almostFull*float64(limit) }
-	if full(s.Memory, s.MaxMemory) && !s.Evicts {
-		r.add(p.Name, memoryFull, "raise maxmemory and the memory limit, delete keys, or set expiry times", "uses %s of %s memory, and refuses writes when that is full", size(s.Memory), size(s.MaxMemory))
+	if full(s.Memory.Used, s.Memory.Max) && !s.Memory.Evicts {
+		r.add(p.Name, memoryFull, "raise maxmemory and the memory limit, delete keys, or set expiry times", "uses %s of %s memory, and refuses writes when that is full", size(s.Memory.Used), size(s.Memory.Max))
 	}
 	const leaks = "look for clients that don't close connections, or raise the limit: "
-	if full(s.Clients, s.MaxClients) {
-		r.add(p.Name, refused, leaks+"maxclients", "has %d of %d connections", s.Clients, s.MaxClients)
+	if full(s.Clients.Connected, s.Clients.Max) {
+		r.add(p.Name, refused, leaks+"maxclients", "has %d of %d connections", s.Clients.Connected, s.Clients.Max)
 	}
-	if full(s.Proxied, s.MaxProxied) {
-		r.add(p.Name, refused, leaks+"proxy.maxConnections", "has %d of %d connections at its write endpoint", s.Proxied, s.MaxProxied)
+	if full(s.Clients.Proxied, s.Clients.MaxProxied) {
+		r.add(p.Name, refused, leaks+"proxy.maxConnections", "has %d of %d connections at its write endpoint", s.Clients.Proxied, s.Clients.MaxProxied)
 	}
-	if s.DiskFails {
+	if s.Data.DiskFails {
 		r.add(p.Name, diskFails, "kubectl exec POD -- df -h /data", "can't write its data to disk")
 	}
 }
@@ -245,11 +245,11 @@ func (r *Release) settings(p *Pod, now time.Time) {
 	} else if c != nil && c.Expires.Sub(now) < expireSoon {
 		r.add(p.Name, expires, renew, "has a certificate that expires on %s", c.Expires.Format(time.DateOnly))
 	}
-	if len(p.Server.Configuration) > 0 {
+	if len(p.Server.Configuration.Pending) > 0 {
 		r.add(p.Name, unconfigured, "correct the values, or restart the pods: kubectl rollout restart statefulset -l app.kubernetes.io/instance=RELEASE",
-			"doesn't run with its new configuration: %s", strings.Join(p.Server.Configuration, "; "))
+			"doesn't run with its new configuration: %s", strings.Join(p.Server.Configuration.Pending, "; "))
 	}
-	if len(p.Server.Users) > 0 {
-		r.add(p.Name, userBroken, "correct auth.acl in the values", "lacks users: %s", strings.Join(p.Server.Users, "; "))
+	if len(p.Server.Configuration.Users) > 0 {
+		r.add(p.Name, userBroken, "correct auth.acl in the values", "lacks users: %s", strings.Join(p.Server.Configuration.Users, "; "))
 	}
 }

@@ -41,34 +41,59 @@ type Pod struct {
 
 // Server is the status that a pod with data reports. agent.Status documents the fields.
 type Server struct {
-	State         string            `json:"state"`
-	Reason        string            `json:"reason,omitempty"`
-	Elsewhere     bool              `json:"elsewhere,omitempty"`
-	Unready       string            `json:"unready,omitempty"`
-	Term          uint64            `json:"term"`
-	Leader        string            `json:"leader"`
-	Address       string            `json:"address"`
-	Engine        string            `json:"engine"`
-	Release       string            `json:"release"`
-	Lag           int64             `json:"lag"`
-	Keys          int64             `json:"keys"`
-	Memory        int64             `json:"memory"`
-	MaxMemory     int64             `json:"maxMemory"`
-	Evicts        bool              `json:"evicts"`
-	DiskFails     bool              `json:"diskFails,omitempty"`
-	Damaged       bool              `json:"damaged,omitempty"`
-	Clients       int64             `json:"clients"`
-	MaxClients    int64             `json:"maxClients"`
-	Proxied       int64             `json:"proxied"`
-	MaxProxied    int64             `json:"maxProxied"`
-	Operations    int64             `json:"operations"`
-	Slots         *Slots            `json:"slots,omitempty"`
-	Users         []string          `json:"users,omitempty"`
-	Configuration []string          `json:"configuration,omitempty"`
-	Changed       map[string]string `json:"changed,omitempty"`
-	Certificate   *Certificate      `json:"certificate,omitempty"`
-	Loss          Loss              `json:"loss,omitzero"`
-	External      *External         `json:"external,omitempty"`
+	State         string        `json:"state"`
+	Reason        string        `json:"reason,omitempty"`
+	Elsewhere     bool          `json:"elsewhere,omitempty"`
+	Unready       string        `json:"unready,omitempty"`
+	Term          uint64        `json:"term"`
+	Leader        string        `json:"leader"`
+	Address       string        `json:"address"`
+	Engine        string        `json:"engine"`
+	Release       string        `json:"release"`
+	Data          Data          `json:"data"`
+	Replication   Replication   `json:"replication"`
+	Memory        Memory        `json:"memory"`
+	Clients       Clients       `json:"clients"`
+	Configuration Configuration `json:"configuration,omitzero"`
+	Slots         *Slots        `json:"slots,omitempty"`
+	Certificate   *Certificate  `json:"certificate,omitempty"`
+	Loss          Loss          `json:"loss,omitzero"`
+	External      *External     `json:"external,omitempty"`
+}
+
+// Data describes the server's data and its files.
+type Data struct {
+	Keys      int64 `json:"keys"`
+	DiskFails bool  `json:"diskFails,omitempty"`
+	Damaged   bool  `json:"damaged,omitempty"`
+}
+
+// Replication is the state of a replica.
+type Replication struct {
+	Lag int64 `json:"lag"`
+}
+
+// Memory is the server's memory, in bytes.
+type Memory struct {
+	Used   int64 `json:"used"`
+	Max    int64 `json:"max"`
+	Evicts bool  `json:"evicts"`
+}
+
+// Clients counts connections and commands.
+type Clients struct {
+	Connected  int64 `json:"connected"`
+	Max        int64 `json:"max"`
+	Proxied    int64 `json:"proxied"`
+	MaxProxied int64 `json:"maxProxied"`
+	Operations int64 `json:"operations"`
+}
+
+// Configuration is where the server differs from the values.
+type Configuration struct {
+	Pending []string          `json:"pending,omitempty"`
+	Users   []string          `json:"users,omitempty"`
+	Changed map[string]string `json:"changed,omitempty"`
 }
 
 // Slots are those of a release with shards.

@@ -55,7 +55,7 @@ func TestJudge(t *testing.T) {
 			for _, p := range p[:3] {
 				p.Server.State, p.Server.Leader, p.Server.Reason = "waiting", "", "waiting for hv-master-0: it may hold newer data"
 			}
-			p[master].Server.Damaged, p[master].Server.Reason = true, "the server can't load its data: Bad file format. To load what comes before the damage: …"
+			p[master].Server.Data.Damaged, p[master].Server.Reason = true, "the server can't load its data: Bad file format. To load what comes before the damage: …"
 		}, []string{"hv has no master, and writes fail: the server can't load its data: Bad file format #the-data-is-damaged"}},
 		{"the data is elsewhere", func(p []*Pod) {
 			for _, p := range p[:3] {
@@ -103,24 +103,26 @@ func TestJudge(t *testing.T) {
 		{"a stop", func(p []*Pod) { p[replica].Stopping, p[replica].Server.Unready = "3m", "leaving" }, []string{"hv-replica-0 has been stopping for 3m #an-upgrade-hangs"}},
 		{"out of memory before", func(p []*Pod) { p[replica].Killed = "3m" }, []string{"hv-replica-0 ran out of memory 3m ago (OOMKilled) #memory-is-almost-full"}},
 		{"memory is full", func(p []*Pod) {
-			p[master].Server.Memory, p[master].Server.MaxMemory, p[master].Server.Evicts = 95<<20, 100<<20, false
+			p[master].Server.Memory.Used, p[master].Server.Memory.Max, p[master].Server.Memory.Evicts = 95<<20, 100<<20, false
 		},
 			[]string{"hv-master-0 uses 95Mi of 100Mi memory, and refuses writes when that is full #memory-is-almost-full"}},
 		{"a cache is full", func(p []*Pod) {
-			p[master].Server.Memory, p[master].Server.MaxMemory, p[master].Server.Evicts = 95<<20, 100<<20, true
+			p[master].Server.Memory.Used, p[master].Server.Memory.Max, p[master].Server.Memory.Evicts = 95<<20, 100<<20, true
 		}, nil},
-		{"too many clients", func(p []*Pod) { p[master].Server.Clients, p[master].Server.Proxied = 9999, 9999 }, []string{
+		{"too many clients", func(p []*Pod) { p[master].Server.Clients.Connected, p[master].Server.Clients.Proxied = 9999, 9999 }, []string{
 			"hv-master-0 has 9999 of 10000 connections #connections-are-refused", "hv-master-0 has 9999 of 10000 connections at its write endpoint #connections-are-refused",
 		}},
-		{"the disk is full", func(p []*Pod) { p[master].Server.DiskFails = true }, []string{"hv-master-0 can't write its data to disk #the-disk-fails-or-is-full"}},
+		{"the disk is full", func(p []*Pod) { p[master].Server.Data.DiskFails = true }, []string{"hv-master-0 can't write its data to disk #the-disk-fails-or-is-full"}},
 		{"a certificate ends", func(p []*Pod) { p[master].Server.Certificate = &Certificate{Expires: now.Add(6 * 24 * time.Hour)} },
 			[]string{"hv-master-0 has a certificate that expires on 2026-06-07 #the-certificate-expires"}},
 		{"a certificate is refused", func(p []*Pod) {
 			p[master].Server.Certificate = &Certificate{Expires: now.Add(time.Hour), Problem: "no key"}
 		},
 			[]string{"hv-master-0 refuses a new certificate: no key #the-certificate-expires"}},
-		{"a user is missing", func(p []*Pod) { p[master].Server.Users = []string{"app: no password"} }, []string{"hv-master-0 lacks users: app: no password #if-a-user-doesnt-work"}},
-		{"a restart is needed", func(p []*Pod) { p[master].Server.Configuration = []string{"databases needs a restart of the pod"} },
+		{"a user is missing", func(p []*Pod) { p[master].Server.Configuration.Users = []string{"app: no password"} }, []string{"hv-master-0 lacks users: app: no password #if-a-user-doesnt-work"}},
+		{"a restart is needed", func(p []*Pod) {
+			p[master].Server.Configuration.Pending = []string{"databases needs a restart of the pod"}
+		},
 			[]string{"hv-master-0 doesn't run with its new configuration: databases needs a restart of the pod #change-the-servers-configuration"}},
 		{"the old server is gone", func(p []*Pod) {
 			p[master].Server.State, p[master].Server.External = "following", &External{Address: "old-redis:6379"}
@@ -227,14 +229,14 @@ func TestReadme(t *testing.T) {
 	shown, _, _ = strings.Cut(shown, "```")
 	r := healthy(t)
 	r.Name, r.Pods = "my-cache", r.Pods[:3]
-	r.Pods[0].Server.Changed = nil
+	r.Pods[0].Server.Configuration.Changed = nil
 	for _, p := range r.Pods {
 		p.Name, p.Group = "my-cache-valkey"+strings.TrimPrefix(p.Name, "hv"), "my-cache-valkey"
-		p.Server.Leader, p.Server.Term, p.Server.Keys, p.Server.Memory, p.Server.MaxMemory = "my-cache-valkey-master-0", 7, 4810233, 2150<<20, 3<<30
+		p.Server.Leader, p.Server.Term, p.Server.Data.Keys, p.Server.Memory.Used, p.Server.Memory.Max = "my-cache-valkey-master-0", 7, 4810233, 2150<<20, 3<<30
 	}
 	master, replica, pending := r.Pods[0], r.Pods[1], r.Pods[2]
-	master.Server.Clients, master.Server.Proxied, master.Server.Operations = 14, 310, 5200
-	replica.Server.Clients, replica.Server.Proxied, replica.Server.Operations = 9, 295, 1900
+	master.Server.Clients.Connected, master.Server.Clients.Proxied, master.Server.Clients.Operations = 14, 310, 5200
+	replica.Server.Clients.Connected, replica.Server.Clients.Proxied, replica.Server.Clients.Operations = 9, 295, 1900
 	pending.Server, pending.Down, pending.Message = nil, "Pending", "0/3 nodes are available: 3 Insufficient memory."
 	r.Judge(now)
 	var text strings.Builder

@@ -53,7 +53,7 @@ func (r *Release) changed(w io.Writer) error {
 	all := map[string]string{}
 	for _, p := range r.Pods {
 		if p.Server != nil {
-			maps.Copy(all, p.Server.Changed)
+			maps.Copy(all, p.Server.Configuration.Changed)
 		}
 	}
 	for i, name := range slices.Sorted(maps.Keys(all)) {
@@ -98,18 +98,18 @@ func (s *Server) cells() []string {
 	if s == nil {
 		return make([]string, len(headings)-2)
 	}
-	memory, slots := size(s.Memory), ""
-	if s.MaxMemory > 0 {
-		memory += "/" + size(s.MaxMemory)
+	memory, slots := size(s.Memory.Used), ""
+	if s.Memory.Max > 0 {
+		memory += "/" + size(s.Memory.Max)
 	}
 	if s.Slots != nil {
 		slots = fmt.Sprint(s.Slots.Served)
 	}
 	proxied := ""
-	if s.MaxProxied > 0 {
-		proxied = fmt.Sprint(s.Proxied)
+	if s.Clients.MaxProxied > 0 {
+		proxied = fmt.Sprint(s.Clients.Proxied)
 	}
-	return []string{s.sync(), fmt.Sprint(s.Term), slots, memory, fmt.Sprint(s.Keys), fmt.Sprint(s.Clients), proxied, fmt.Sprint(s.Operations)}
+	return []string{s.sync(), fmt.Sprint(s.Term), slots, memory, fmt.Sprint(s.Data.Keys), fmt.Sprint(s.Clients.Connected), proxied, fmt.Sprint(s.Clients.Operations)}
 }
 
 // sync describes how far a replica is behind. The lag has a resolution of one second.
@@ -119,8 +119,8 @@ func (s *Server) sync() string {
 		return size(s.External.Lag) + " behind " + s.External.Address
 	case s.State != "replica" && s.State != "syncing":
 		return ""
-	case s.Lag > 1:
-		return fmt.Sprintf("%ds behind", s.Lag)
+	case s.Replication.Lag > 1:
+		return fmt.Sprintf("%ds behind", s.Replication.Lag)
 	case s.State == "syncing":
 		return "copies"
 	default:

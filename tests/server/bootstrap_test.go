@@ -38,8 +38,8 @@ func TestBootstrap(t *testing.T) {
 			require.Equal(t, r.Master.Name, status.Leader)
 			require.Equal(t, s.engine.Kind, status.Engine)
 			require.Contains(t, s.engine.Version, status.Release)
-			require.Equal(t, s.persistence, status.Persistence)
-			require.True(t, status.HasData)
+			require.Equal(t, s.persistence, status.Data.Persistence)
+			require.True(t, status.Data.HasData)
 			require.True(t, status.Ready)
 			require.Len(t, status.Peers, 2)
 			for _, peer := range status.Peers {
@@ -53,12 +53,12 @@ func TestBootstrap(t *testing.T) {
 // caughtUp returns nil if the status, which is as old as the last look at the
 // server and the peers, tells of these keys everywhere.
 func caughtUp(status release.Status, keys int64) error {
-	if status.Keys != keys {
-		return fmt.Errorf("%d keys", status.Keys)
+	if status.Data.Keys != keys {
+		return fmt.Errorf("%d keys", status.Data.Keys)
 	}
 	for _, peer := range status.Peers {
-		if !peer.HasData || peer.Replid != status.Replid || peer.Offset != status.Offset {
-			return fmt.Errorf("%s has %s:%d, data %t, not %s:%d", peer.Name, peer.Replid, peer.Offset, peer.HasData, status.Replid, status.Offset)
+		if !peer.HasData || peer.Replid != status.Replication.Replid || peer.Offset != status.Replication.Offset {
+			return fmt.Errorf("%s has %s:%d, data %t, not %s:%d", peer.Name, peer.Replid, peer.Offset, peer.HasData, status.Replication.Replid, status.Replication.Offset)
 		}
 	}
 	return nil

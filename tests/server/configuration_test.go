@@ -66,8 +66,8 @@ func configured(t *testing.T, r *release.Release, want map[string]string, proble
 	t.Helper()
 	everywhere(t, r, func(p *release.Pod) error {
 		status, err := p.Status()
-		if err == nil && !slices.Equal(status.Config, problems) {
-			err = fmt.Errorf("%s says %q of its configuration", p.Name, status.Config)
+		if err == nil && !slices.Equal(status.Configuration.Pending, problems) {
+			err = fmt.Errorf("%s says %q of its configuration", p.Name, status.Configuration.Pending)
 		}
 		return errors.Join(err, has(p, want))
 	})

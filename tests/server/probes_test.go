@@ -22,8 +22,8 @@ func waitLoading(t *testing.T, p *release.Pod) {
 	t.Helper()
 	release.Eventually(t, release.Patience, p.Name+" to load", func() error {
 		status, err := p.Status()
-		if err == nil && !status.Loading {
-			err = fmt.Errorf("state %q, loading %t", status.State, status.Loading)
+		if err == nil && !status.Data.Loading {
+			err = fmt.Errorf("state %q, loading %t", status.State, status.Data.Loading)
 		}
 		return err
 	})
@@ -49,7 +49,7 @@ func TestProbesWhileLoading(t *testing.T) {
 					return err
 				case live != nil:
 					return live
-				case status.Loading:
+				case status.Data.Loading:
 					return unready
 				default:
 					return nil

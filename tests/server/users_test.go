@@ -34,8 +34,8 @@ func TestUsersChange(t *testing.T) {
 			r.WaitInSync()
 			everywhere(t, r, func(p *release.Pod) error {
 				status, err := p.Status()
-				if err == nil && (len(status.Users) != 1 || !strings.Contains(status.Users[0], `user broken: the server refuses "+nosuchcommand"`)) {
-					err = fmt.Errorf("%q is wrong with the users", status.Users)
+				if err == nil && (len(status.Configuration.Users) != 1 || !strings.Contains(status.Configuration.Users[0], `user broken: the server refuses "+nosuchcommand"`)) {
+					err = fmt.Errorf("%q is wrong with the users", status.Configuration.Users)
 				}
 				return err
 			})

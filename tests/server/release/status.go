@@ -17,30 +17,28 @@ import (
 
 // Status is what a pod says of itself at /status.
 type Status struct {
-	Pod          string   `json:"pod"`
-	Role         string   `json:"role"`
-	State        string   `json:"state"`
-	Reason       string   `json:"reason"`
-	Term         uint64   `json:"term"`
-	Leader       string   `json:"leader"`
-	Engine       string   `json:"engine"`
-	Release      string   `json:"release"`
-	Replid       string   `json:"replid"`
-	Replid2      string   `json:"replid2"`
-	SecondOffset int64    `json:"secondOffset"`
-	Offset       int64    `json:"offset"`
-	LinkUp       bool     `json:"linkUp"`
-	Syncing      bool     `json:"syncing"`
-	Loading      bool     `json:"loading"`
-	Keys         int64    `json:"keys"`
-	HasData      bool     `json:"hasData"`
-	Ready        bool     `json:"ready"`
-	Leaving      bool     `json:"leaving"`
-	Persistence  string   `json:"persistence"`
-	Peers        []Peer   `json:"peers"`
-	Users        []string // that are not as they shall be
-	Config       []string `json:"configuration"` // what the server does not run with
-	Members      []struct {
+	Pod     string `json:"pod"`
+	Role    string `json:"role"`
+	State   string `json:"state"`
+	Reason  string `json:"reason"`
+	Term    uint64 `json:"term"`
+	Leader  string `json:"leader"`
+	Engine  string `json:"engine"`
+	Release string `json:"release"`
+	Ready   bool   `json:"ready"`
+	Leaving bool   `json:"leaving"`
+	Peers   []Peer `json:"peers"`
+	Data    struct {
+		Keys             int64
+		HasData, Loading bool
+		Persistence      string
+	}
+	Replication struct {
+		Replid string
+		Offset int64
+	}
+	Configuration struct{ Pending, Users []string }
+	Members       []struct {
 		Pod  string
 		Data bool
 	}
