@@ -48,7 +48,7 @@ func (m *Machine) preVote() {
 		m.wake(until)
 		return
 	}
-	if m.successor == m.config.Pod || m.followsExternal() && m.externalMaster != "" {
+	if m.successor == m.config.Pod || m.followsExternal() && m.orders.follow != "" {
 		m.becomeCandidate()
 		return
 	}
@@ -226,7 +226,7 @@ func (m *Machine) becomeMaster() {
 	m.recordLostMaster()
 	copies, source := m.followsExternal(), r.Members.Source
 	if copies {
-		source = m.externalMaster
+		source = m.orders.follow
 	}
 	if !m.majority() {
 		r.Members = Members{Pods: m.electorate()}
@@ -237,7 +237,7 @@ func (m *Machine) becomeMaster() {
 	// The server gets a new replication id when it is promoted.
 	r.Synced, r.History, r.Cleared, r.Replaced = r.Promised, "", r.Losses, false
 	m.out.Save = true
-	m.role, m.leader, m.successor, m.leaderSince, m.force = master, m.config.Pod, "", m.now, false
+	m.role, m.leader, m.successor, m.leaderSince, m.orders.force = master, m.config.Pod, "", m.now, false
 	m.following = following{}
 	m.leading = leading{process: r.Process, began: began, restores: restores}
 	if restores {

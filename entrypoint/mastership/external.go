@@ -11,7 +11,7 @@ func (m *Machine) followsExternal() bool {
 // waitsToFollow reports whether this pod has to wait until it may follow the external master. Until
 // then it sends no pre-vote, or the others would elect one of them.
 func (m *Machine) waitsToFollow() bool {
-	return m.config.External && m.externalMaster == "" && m.followsExternal()
+	return m.config.External && m.orders.follow == "" && m.followsExternal()
 }
 
 // promote makes the release stop following its external master. Data and term stay the same.

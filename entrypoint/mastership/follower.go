@@ -67,7 +67,7 @@ func (m *Machine) applyLease(e *Message) {
 // becomeFollower follows a master with a later term, or one that was silent.
 func (m *Machine) becomeFollower(e *Message) {
 	m.promise(e.Term)
-	m.role, m.leader, m.leaderSince, m.force = follower, e.From, m.now, false
+	m.role, m.leader, m.leaderSince, m.orders.force = follower, e.From, m.now, false
 	m.leading = leading{}
 	m.following = following{}
 	m.out.Poll = true

@@ -160,12 +160,12 @@ func (m *Machine) allHealthy() bool {
 // handleOrder handles an order.
 func (m *Machine) handleOrder(e Order) {
 	if e.Follow != "" {
-		m.externalMaster = e.Follow
+		m.orders.follow = e.Follow
 	}
 	if m.role != master {
 		if e.Force {
 			// Pods with more data may become candidates first.
-			m.force, m.following.readySince = true, 0
+			m.orders.force, m.following.readySince = true, 0
 		}
 		return
 	}

@@ -18,12 +18,11 @@ type Machine struct {
 	self      Pod     // without a name until the first Pods event
 	peers     []*peer // by name
 
-	server       Server
-	loaded       uint64        // the server process whose History was checked
-	frozen       bool          // the server is frozen because it did not confirm the fence
-	hungSince    time.Duration // since when the server hangs; 0: it does not
-	lostAt       time.Duration // when the server last lost writes: only a full sync that began later restores them
-	completeTerm Term          // the server restarted with a complete file: it has more of this term than its offset says
+	server    Server
+	restart   restart
+	frozen    bool          // the server is frozen because it did not confirm the fence
+	hungSince time.Duration // since when the server hangs; 0: it does not
+	lostAt    time.Duration // when the server last lost writes: only a full sync that began later restores them
 
 	role        role
 	leader      string        // the master that this pod follows; "" if none
@@ -33,12 +32,23 @@ type Machine struct {
 	successor   string        // the pod that takes over in a handover; it has everything
 	endedTerm   Term          // the latest term that its master or candidate has ended
 
-	following      following
-	candidacy      candidacy
-	leading        leading
-	leaving        leaving
-	force          bool   // Order.Force: elect one of the pods that answer
-	externalMaster string // Order.Follow
+	following following
+	candidacy candidacy
+	leading   leading
+	leaving   leaving
+	orders    orders
+}
+
+// restart is what a pod has found out about the data that its server started with.
+type restart struct {
+	checked      uint64 // the server process whose History was checked
+	completeTerm Term   // the server restarted with a complete file: it has more of this term than its offset says
+}
+
+// orders are those that last.
+type orders struct {
+	force  bool   // Order.Force: elect one of the pods that answer
+	follow string // Order.Follow: the external master
 }
 
 type role uint8

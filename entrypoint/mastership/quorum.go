@@ -25,14 +25,14 @@ func (m *Machine) wins(waited time.Duration) bool {
 	tired := m.config.GiveUp > 0 && waited > m.config.GiveUp
 	switch {
 	case m.followsExternal():
-		return m.externalMaster != ""
+		return m.orders.follow != ""
 	case majority && m.hasConfirmedWrites():
 		return true
 	case m.allDataVotes():
 		// No other pod can have data, so the most recent data wins, whatever was lost.
 		return true
 	default:
-		return m.force || tired && (majority || m.config.Failover)
+		return m.orders.force || tired && (majority || m.config.Failover)
 	}
 }
 

@@ -33,8 +33,8 @@ func (m *Machine) updateServer(e *Server) {
 			// A full sync from the external master: the offsets belong to another history now.
 			m.becomeCandidate()
 		}
-	case e.Process != m.loaded:
-		m.loaded = e.Process
+	case e.Process != m.restart.checked:
+		m.restart.checked = e.Process
 		if h := m.record.History; h != e.History && h != e.Before && h != "" || e.Empty && !m.record.intact() {
 			// The server loaded an older snapshot, one of another history, or one from during a full sync.
 			m.recordLoss(e.Asked)
@@ -73,11 +73,11 @@ func (m *Machine) handleRestart(e *Server) {
 	r := &m.record
 	switch complete := r.Process > 0 && r.Process >= e.Since; {
 	case complete && r.intact():
-		m.completeTerm = r.Synced
+		m.restart.completeTerm = r.Synced
 	case !complete:
 		m.recordLoss(e.Asked)
 		if e.Logged {
-			m.completeTerm = r.Synced
+			m.restart.completeTerm = r.Synced
 		}
 		if r.History == "" {
 			// This pod was elected, but its server may never have been promoted.
@@ -91,7 +91,7 @@ func (m *Machine) handleRestart(e *Server) {
 // detectOldVolume records a loss if this pod's volume was replaced by an earlier copy. That is so if another pod, which
 // lost nothing itself, has more of what this pod wrote as master.
 func (m *Machine) detectOldVolume(other State) {
-	if other.Intact && m.completeTerm == other.Position.Term && m.completeTerm.Pod == m.config.Pod && other.Position.Offset > m.server.Offset {
+	if other.Intact && m.restart.completeTerm == other.Position.Term && m.restart.completeTerm.Pod == m.config.Pod && other.Position.Offset > m.server.Offset {
 		m.recordLoss(m.now)
 	}
 }
@@ -116,7 +116,7 @@ func (m *Machine) time() int64 { return m.config.Epoch + int64(m.now/time.Second
 // recordLoss records that the server may have lost writes that it acknowledged before a time.
 func (m *Machine) recordLoss(before time.Duration) {
 	m.record.Losses++
-	m.lostAt, m.completeTerm = before, Term{}
+	m.lostAt, m.restart.completeTerm = before, Term{}
 	m.out.Save = true
 }
 
@@ -132,7 +132,7 @@ func (m *Machine) updateSynced() {
 
 // complete reports whether the server restarted with everything that this pod wrote as master.
 func (m *Machine) complete() bool {
-	return m.completeTerm == m.record.Synced && m.completeTerm.Pod == m.config.Pod
+	return m.restart.completeTerm == m.record.Synced && m.restart.completeTerm.Pod == m.config.Pod
 }
 
 func (m *Machine) position() Position {

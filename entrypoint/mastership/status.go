@@ -90,7 +90,7 @@ func (m *Machine) describe() (state, reason string) {
 	case m.restoring():
 		return StateWaiting, "waiting for " + m.leader + " to restore a backup"
 	case m.role == master && m.followsExternal():
-		return StateFollowing, "following " + m.externalMaster
+		return StateFollowing, "following " + m.orders.follow
 	case m.role == master && m.leading.handover.to != "":
 		return StateHandover, "handing over to " + m.leading.handover.to
 	case m.role == master && m.now >= m.leading.lease:

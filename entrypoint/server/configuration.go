@@ -18,6 +18,13 @@ import (
 // directives whose lines have changed. What it refuses, the next process doesn't get either: the file that it starts with
 // has only lines that a server has accepted.
 
+// appliedConfig is the configuration as the server has it. It outlives a process.
+type appliedConfig struct {
+	variable, fixed string            // the two parts of the file: see package conf
+	defaults        map[string]string // values of directives that had no line at first
+	problems        []string          // directives that the server has not got, and why
+}
+
 // ControlGroup is where a container finds its own control group.
 const ControlGroup = "/sys/fs/cgroup"
 
@@ -64,18 +71,18 @@ func (w *watcher) applyConfiguration() {
 	if want == w.configured {
 		return
 	}
-	w.needRestart = nil
-	for _, name := range conf.Changed(w.running, *want, w.fixed) {
+	w.applied.problems = nil
+	for _, name := range conf.Changed(w.applied.variable, *want, w.applied.fixed) {
 		reply, err := w.do("CONFIG", "GET", name)
-		if err == nil && conf.Line(w.running, name) == "" && len(reply.Array) == 2 {
-			w.defaults[name] = reply.Array[1].Str
+		if err == nil && conf.Line(w.applied.variable, name) == "" && len(reply.Array) == 2 {
+			w.applied.defaults[name] = reply.Array[1].Str
 		}
 		value, found := conf.Value(*want, name)
 		if !found {
-			value, found = w.defaults[name]
+			value, found = w.applied.defaults[name]
 		}
 		if !found {
-			w.needRestart = append(w.needRestart, name+" was taken out, which needs a restart of the pod")
+			w.applied.problems = append(w.applied.problems, name+" was taken out, which needs a restart of the pod")
 			continue
 		}
 		_, err = w.do("CONFIG", "SET", name, value)
@@ -83,16 +90,16 @@ func (w *watcher) applyConfiguration() {
 		switch {
 		case err == nil:
 			w.log.Info("the server has another configuration", "directive", name)
-			w.running = conf.Replace(w.running, name, *want)
+			w.applied.variable = conf.Replace(w.applied.variable, name, *want)
 		case errors.As(err, &refused):
-			w.needRestart = append(w.needRestart, refusedDirective(name, refused))
+			w.applied.problems = append(w.applied.problems, refusedDirective(name, refused))
 		default:
 			return // the next poll tries again
 		}
 	}
 	w.configured = want
-	if len(w.needRestart) > 0 {
-		w.log.Warn("the server keeps a part of its configuration", "problems", w.needRestart)
+	if len(w.applied.problems) > 0 {
+		w.log.Warn("the server keeps a part of its configuration", "problems", w.applied.problems)
 	}
 }
 

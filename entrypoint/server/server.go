@@ -70,13 +70,10 @@ type Server struct {
 	process  atomic.Pointer[process.Process]
 
 	// Only the goroutine of Run uses the rest.
-	granted     map[string][]string // the rules of the users that the server has, by name
-	running     string              // the variable part of the configuration, as the server has it
-	fixed       string              // the other part
-	defaults    map[string]string   // values of directives that had no line at first
-	needRestart []string            // directives that the server has not got, and why
-	resync      resync
-	lasting     Lasting
+	granted map[string][]string // the rules of the users that the server has, by name
+	applied appliedConfig
+	resync  resync
+	lasting Lasting
 }
 
 // requests are what other goroutines want from the one of Run.
@@ -145,7 +142,8 @@ type Dir interface {
 // New returns a server that is not running yet.
 func New(o Options) *Server {
 	s := &Server{
-		settings: o.Settings, binary: o.Binary, release: o.Release, children: o.Children, dir: o.Dir, shared: o.Shared, log: o.Log, onStatus: o.Report, secret: rand.Text(), now: o.Now, dial: o.Dial, granted: map[string][]string{}, defaults: map[string]string{},
+		settings: o.Settings, binary: o.Binary, release: o.Release, children: o.Children, dir: o.Dir, shared: o.Shared, log: o.Log, onStatus: o.Report,
+		secret: rand.Text(), now: o.Now, dial: o.Dial, granted: map[string][]string{}, applied: appliedConfig{defaults: map[string]string{}},
 		requests: requests{wake: make(chan struct{}, 1), disconnects: make(chan string, 8), repairs: make(chan repairRequest)}, stopping: make(chan struct{}),
 	}
 	if s.now == nil {
@@ -203,7 +201,7 @@ func (s *Server) Run() (code int) {
 // report completes a status and hands it to the agent.
 func (s *Server) report(l Status) {
 	l.Lasting = s.lasting
-	l.ConfigProblems = s.needRestart
+	l.ConfigProblems = s.applied.problems
 	l.Overflows = s.output.overflows()
 	if l.UnwritableSince > 0 {
 		l.Warnings = s.output.warnings(s.now()-time.Minute, "")
@@ -311,14 +309,14 @@ func (s *Server) start(start data.Start) (*process.Process, error) {
 			return nil, err
 		}
 	}
-	if s.running == "" {
+	if s.applied.variable == "" {
 		if err := s.ReloadConfiguration(); err != nil {
 			return nil, err
 		}
-		s.running = *s.config.Load()
+		s.applied.variable = *s.config.Load()
 	}
 	var err error
-	if s.fixed, err = conf.Fixed(s.settings, conf.Start{Source: conf.Detached, AppendOnly: start.AppendOnly, Users: s.firstUsers(), Release: s.release}); err != nil {
+	if s.applied.fixed, err = conf.Fixed(s.settings, conf.Start{Source: conf.Detached, AppendOnly: start.AppendOnly, Users: s.firstUsers(), Release: s.release}); err != nil {
 		return nil, err
 	}
 	if certs := s.settings.TLS.Certs; certs != nil {
@@ -327,7 +325,7 @@ func (s *Server) start(start data.Start) (*process.Process, error) {
 		}
 	}
 	path := filepath.Join(s.settings.Server.RunDir, "server.conf")
-	if err := os.WriteFile(path, []byte(s.running+s.fixed), 0o600); err != nil {
+	if err := os.WriteFile(path, []byte(s.applied.variable+s.applied.fixed), 0o600); err != nil {
 		return nil, fmt.Errorf("write the server's configuration: %w", err)
 	}
 	if err := os.Remove(s.settings.ServerSocket()); err != nil && !errors.Is(err, fs.ErrNotExist) {
