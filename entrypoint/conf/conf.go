@@ -3,7 +3,6 @@ package conf
 
 import (
 	"fmt"
-	"net"
 	"path/filepath"
 	"strconv"
 	"strings"
@@ -18,13 +17,12 @@ import (
 
 // Start says how to start the server.
 type Start struct {
-	Source     string // "host:port" of its master; "": it starts as a master
-	AppendOnly bool   // load the append-only file; false if newer data comes from Source
+	AppendOnly bool // load the append-only file
 	Users      []acl.User
 	Release    engine.Release // of the server
 }
 
-// Detached is a Source without a server: the server starts as a replica that keeps its data, and waits until the
+// Detached is an address without a server. Every server starts as its replica: so it keeps its data, and waits until the
 // entrypoint gives it a master.
 const Detached = "127.0.0.1:1"
 
@@ -42,13 +40,11 @@ func Variable(s settings.Settings, release engine.Release, lines string, memory 
 }
 
 // Fixed returns the rest: what the pod depends on.
-func Fixed(s settings.Settings, start Start) (string, error) {
+func Fixed(s settings.Settings, start Start) string {
 	var c config
 	c.comment("From here on the pod depends on it, so it comes last and wins.")
-	if err := owned(&c, s, start); err != nil {
-		return "", err
-	}
-	return c.String(), nil
+	owned(&c, s, start)
+	return c.String()
 }
 
 func defaults(c *config, s settings.Settings, release engine.Release) {
@@ -86,7 +82,7 @@ func disklessLoad(s settings.Settings) string {
 	return "on-empty-db"
 }
 
-func owned(c *config, s settings.Settings, start Start) error {
+func owned(c *config, s settings.Settings, start Start) {
 	c.raw("bind " + s.Server.Bind)
 	c.set("port", strconv.Itoa(s.PlainPort()))
 	if s.TLS.Certs != nil {
@@ -141,17 +137,9 @@ func owned(c *config, s settings.Settings, start Start) error {
 	}
 	if s.Sharded() {
 		shard(c, s)
-		return nil
+	} else {
+		c.raw("replicaof " + strings.Replace(Detached, ":", " ", 1))
 	}
-	if start.Source == "" {
-		return nil
-	}
-	host, port, err := net.SplitHostPort(start.Source)
-	if err != nil {
-		return fmt.Errorf("replicate from %q: %w", start.Source, err)
-	}
-	c.raw("replicaof " + Quote(host) + " " + port)
-	return nil
 }
 
 // shard makes the server a node of a cluster. The cluster never elects a master: the pods of a shard do.

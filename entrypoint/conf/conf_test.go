@@ -24,8 +24,7 @@ func pod() settings.Settings {
 }
 
 func TestRender(t *testing.T) {
-	text, err := Fixed(pod(), Start{AppendOnly: true, Users: []acl.User{{Name: "app", Rules: []string{"on", "#ab", "~a*"}}}})
-	require.NoError(t, err)
+	text := Fixed(pod(), Start{AppendOnly: true, Users: []acl.User{{Name: "app", Rules: []string{"on", "#ab", "~a*"}}}})
 	require.Equal(t, `# Written by the entrypoint at every start of the server: changes to this file are lost.
 save ""
 appendfsync everysec
@@ -57,6 +56,7 @@ replica-read-only yes
 replica-serve-stale-data no
 min-replicas-to-write 1
 min-replicas-max-lag 2
+replicaof 127.0.0.1 1
 `, Variable(pod(), engine.Release{}, "timeout 5\n", 1<<30)+text)
 }
 
@@ -65,8 +65,7 @@ func TestHashSeed(t *testing.T) {
 	seed := func(role string, release engine.Release) string {
 		s := pod()
 		s.Role, s.ClusterID = role, "default/cache"
-		text, err := Fixed(s, Start{Release: release})
-		require.NoError(t, err)
+		text := Fixed(s, Start{Release: release})
 		_, rest, _ := strings.Cut(text, "hash-seed ")
 		value, _, _ := strings.Cut(rest, "\n")
 		return value
@@ -81,15 +80,11 @@ func TestHashSeed(t *testing.T) {
 func TestRenderReplica(t *testing.T) {
 	s := pod()
 	s.Role, s.Data.Persistence, s.Key, s.PodIP = settings.Replica, settings.None, nil, ""
-	text, err := Fixed(s, Start{Source: "[fd00::1]:6379"})
-	require.NoError(t, err)
-	require.Contains(t, text, "\nreplicaof fd00::1 6379\n")
+	text := Fixed(s, Start{})
+	require.Contains(t, text, "\nreplicaof 127.0.0.1 1\n")
 	require.Contains(t, text, "\nappendonly no\n")
 	require.NotContains(t, text, "masterauth")
 	require.NotContains(t, text, "announce")
-
-	_, err = Fixed(s, Start{Source: "no port"})
-	require.ErrorContains(t, err, "no port")
 }
 
 // With TLS the server listens twice, or without TLS not at all.
@@ -98,8 +93,7 @@ func TestRenderTLS(t *testing.T) {
 	store, err := certs.Open(certstest.New("test").Write(t.TempDir(), time.Hour))
 	require.NoError(t, err)
 	s.TLS = settings.TLS{Certs: store, Port: 6390, Clients: certs.Optional, Plaintext: true}
-	text, err := Fixed(s, Start{})
-	require.NoError(t, err)
+	text := Fixed(s, Start{})
 	require.Contains(t, text, `
 port 6380
 tls-port 6390
@@ -111,12 +105,10 @@ tls-replication no
 `)
 	require.NotContains(t, text, "replica-announce-port")
 	s.TLS.Plaintext, s.TLS.ClientsUser = false, certs.URI
-	text, err = Fixed(s, Start{Release: engine.Release{Engine: engine.Valkey, Major: 9, Minor: 1}})
-	require.NoError(t, err)
+	text = Fixed(s, Start{Release: engine.Release{Engine: engine.Valkey, Major: 9, Minor: 1}})
 	require.Contains(t, text, "\nport 0\n")
 	require.Contains(t, text, "\ntls-auth-clients-user URI\n")
-	text, err = Fixed(s, Start{Release: engine.Release{Engine: engine.Valkey, Major: 8, Minor: 1}})
-	require.NoError(t, err)
+	text = Fixed(s, Start{Release: engine.Release{Engine: engine.Valkey, Major: 8, Minor: 1}})
 	require.NotContains(t, text, "tls-auth-clients-user", "the server does not know it")
 }
 

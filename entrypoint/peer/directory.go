@@ -146,24 +146,6 @@ func (d Directory) Survey(ctx context.Context) (Survey, error) {
 	return s, nil
 }
 
-// Hosts looks up all peers. Absent is only set if the Services list this pod: otherwise DNS may not know the others yet
-// either.
-func (d Directory) Hosts(ctx context.Context) ([]Host, error) {
-	s, err := d.Survey(ctx)
-	if err != nil {
-		return nil, err
-	}
-	if s.Partial {
-		s.Hosts = append(s.Hosts, Host{})
-	}
-	if !s.Listed {
-		for i := range s.Hosts {
-			s.Hosts[i].Absent = false
-		}
-	}
-	return s.Hosts, nil
-}
-
 // Lookup resolves one name. It looks up IPv4 and IPv6 separately. In a combined lookup, the resolver returns only the first
 // error, so a lost packet could look like a name that does not exist.
 func (d Directory) Lookup(ctx context.Context, name string) Host {

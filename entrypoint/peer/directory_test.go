@@ -117,14 +117,15 @@ func TestOwnNameFromTheHostsFileProvesNothing(t *testing.T) {
 	d := Directory{Self: "v-master-0", PeersFile: peers, HostsFile: hosts, Services: []string{"m", "r"}}
 
 	require.NoError(t, os.WriteFile(hosts, []byte("10.0.0.1 v-master-0.m\n"), 0o600))
-	got, err := d.Hosts(t.Context())
+	got, err := d.Survey(t.Context())
 	require.NoError(t, err)
-	require.Equal(t, []Host{{Name: "v-replica-0.r"}}, got)
+	require.False(t, got.Listed)
 
 	require.NoError(t, os.WriteFile(hosts, []byte("10.0.0.1 v-master-0.m m\n"), 0o600))
-	got, err = d.Hosts(t.Context())
+	got, err = d.Survey(t.Context())
 	require.NoError(t, err)
-	require.Equal(t, []Host{{Name: "v-replica-0.r", Absent: true}}, got)
+	require.True(t, got.Listed)
+	require.Equal(t, []Host{{Name: "v-replica-0.r", Absent: true}}, got.Hosts)
 }
 
 // Pods of another architecture may still run.

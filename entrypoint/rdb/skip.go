@@ -4,7 +4,14 @@ import (
 	"bufio"
 	"encoding/binary"
 	"errors"
+	"hash/crc64"
 )
+
+// SumLength is the length of the checksum at the end of a snapshot.
+const SumLength = 8
+
+// CRC is the table for that checksum: the polynomial of Valkey's crc64.c, with reversed bits.
+var CRC = crc64.MakeTable(0x95ac9329ac4bc9b5)
 
 // Begins reports whether a file begins with a snapshot: an append-only file may.
 func Begins(r *bufio.Reader) bool {
@@ -21,18 +28,18 @@ func Skip(r *bufio.Reader) (length int64, err error) {
 			return 0, errors.New("the snapshot is damaged")
 		}
 		length++
-		sum = jones[byte(sum)^b] ^ sum>>8
+		sum = CRC[byte(sum)^b] ^ sum>>8
 		if b != opEOF {
 			continue
 		}
-		next, _ := r.Peek(sumLength + 1)
-		if len(next) < sumLength {
+		next, _ := r.Peek(SumLength + 1)
+		if len(next) < SumLength {
 			continue
 		}
 		// With rdbchecksum off there are zeros, which could be anywhere: they count at the end of the file.
-		if written := binary.LittleEndian.Uint64(next); written == sum || written == 0 && len(next) == sumLength {
-			_, err = r.Discard(sumLength)
-			return length + sumLength, err
+		if written := binary.LittleEndian.Uint64(next); written == sum || written == 0 && len(next) == SumLength {
+			_, err = r.Discard(SumLength)
+			return length + SumLength, err
 		}
 	}
 }

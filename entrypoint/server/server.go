@@ -315,10 +315,7 @@ func (s *Server) start(start data.Start) (*process.Process, error) {
 		}
 		s.applied.variable = *s.config.Load()
 	}
-	var err error
-	if s.applied.fixed, err = conf.Fixed(s.settings, conf.Start{Source: conf.Detached, AppendOnly: start.AppendOnly, Users: s.firstUsers(), Release: s.release}); err != nil {
-		return nil, err
-	}
+	s.applied.fixed = conf.Fixed(s.settings, conf.Start{AppendOnly: start.AppendOnly, Users: s.firstUsers(), Release: s.release})
 	if certs := s.settings.TLS.Certs; certs != nil {
 		if err := certs.Bundle().Write(s.settings.Server.RunDir); err != nil {
 			return nil, err

@@ -11,15 +11,15 @@ import (
 	"path"
 	"strconv"
 
+	"github.com/helm-valkey/helm-valkey/entrypoint/jobs/dump"
 	"github.com/helm-valkey/helm-valkey/entrypoint/jobs/objects"
 	"github.com/helm-valkey/helm-valkey/entrypoint/jobs/seal"
-	"github.com/helm-valkey/helm-valkey/entrypoint/rdb"
 )
 
 // save uploads the snapshot of a shard while it reads it, and then reads it back. Only what the store returns counts.
 func (s Store) save(ctx context.Context, m *Manifest, shard int, from io.Reader) error {
 	snapshot := &m.Snapshots[shard]
-	var written rdb.Whole
+	var written dump.Verifier
 	var err error
 	snapshot.Stored, err = s.Bucket.Upload(ctx, s.path(m, *snapshot), func(to io.Writer) error {
 		return s.pack(to, m.label(*snapshot), io.TeeReader(from, &written), &written)
@@ -40,10 +40,10 @@ func (m *Manifest) label(snapshot Snapshot) string {
 	return fmt.Sprintf("%s/%s of %d", m.Name, snapshot.File, len(m.Snapshots))
 }
 
-func checksum(w *rdb.Whole) string { return strconv.FormatUint(w.Sum(), 16) }
+func checksum(w *dump.Verifier) string { return strconv.FormatUint(w.Sum(), 16) }
 
 // pack compresses a snapshot, and encrypts it if there is a passphrase.
-func (s Store) pack(to io.Writer, label string, from io.Reader, whole *rdb.Whole) error {
+func (s Store) pack(to io.Writer, label string, from io.Reader, verifier *dump.Verifier) error {
 	var sealed *seal.Writer
 	if s.Passphrase != "" {
 		var err error
@@ -56,7 +56,7 @@ func (s Store) pack(to io.Writer, label string, from io.Reader, whole *rdb.Whole
 	if _, err := io.Copy(packed, from); err != nil {
 		return err
 	}
-	if err := errors.Join(whole.Check(), packed.Close()); err != nil || sealed == nil {
+	if err := errors.Join(verifier.Check(), packed.Close()); err != nil || sealed == nil {
 		return err
 	}
 	return sealed.Close()
@@ -66,12 +66,12 @@ func (s Store) pack(to io.Writer, label string, from io.Reader, whole *rdb.Whole
 func (s Store) Load(ctx context.Context, m Manifest, snapshot Snapshot, to io.Writer) error {
 	body := s.Bucket.Read(ctx, s.path(&m, snapshot))
 	defer body.Close()
-	var whole rdb.Whole
-	err := s.unpack(io.MultiWriter(to, &whole), body, m.label(snapshot))
+	var verifier dump.Verifier
+	err := s.unpack(io.MultiWriter(to, &verifier), body, m.label(snapshot))
 	if err == nil {
-		err = whole.Check()
+		err = verifier.Check()
 	}
-	if err == nil && (whole.Size != snapshot.Size || checksum(&whole) != snapshot.Checksum) {
+	if err == nil && (verifier.Size != snapshot.Size || checksum(&verifier) != snapshot.Checksum) {
 		err = errors.New("the snapshot is not the one that its manifest names")
 	}
 	if err != nil {

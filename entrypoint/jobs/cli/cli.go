@@ -29,7 +29,7 @@ func Run(ctx context.Context, args, environ []string, stdout, stderr io.Writer) 
 	case "repair":
 		err = repair(ctx, rest, environ, stdout)
 	case "shrink":
-		err = shrink(ctx, rest, stdout)
+		err = runShrink(ctx, rest, stdout)
 	case "backup":
 		err = runBackup(ctx, environ, stdout)
 	case "restore":

@@ -14,6 +14,7 @@ import (
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/cluster"
 	"github.com/helm-valkey/helm-valkey/entrypoint/exit"
+	"github.com/helm-valkey/helm-valkey/entrypoint/jobs/shrink"
 	"github.com/helm-valkey/helm-valkey/entrypoint/peer"
 	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
 )
@@ -29,9 +30,9 @@ const (
 	askFor    = 3 * time.Second
 )
 
-// shrink makes the pods of a release move all slots to the first shards. It returns when the other shards
+// runShrink makes the pods of a release move all slots to the first shards. It returns when the other shards
 // are empty and can be removed.
-func shrink(ctx context.Context, args []string, stdout io.Writer) error {
+func runShrink(ctx context.Context, args []string, stdout io.Writer) error {
 	flags := flag.NewFlagSet("shrink", flag.ContinueOnError)
 	flags.SetOutput(io.Discard)
 	shards := flags.Int("shards", 0, "")
@@ -52,7 +53,7 @@ func shrink(ctx context.Context, args []string, stdout io.Writer) error {
 	}
 	key := peer.NewKey(*clusterID, settings.Fixed(text).Texts)
 	s := shrinking{hosts: strings.Split(*pods, ","), client: peer.NewClient(key, *port), stdout: stdout}
-	return s.run(ctx, cluster.Shrink{Shards: *shards, Timeout: *patience})
+	return s.run(ctx, shrink.Progress{Shards: *shards, Timeout: *patience})
 }
 
 type shrinking struct {
@@ -61,24 +62,24 @@ type shrinking struct {
 	stdout io.Writer
 }
 
-func (s shrinking) run(ctx context.Context, shrink cluster.Shrink) error {
+func (s shrinking) run(ctx context.Context, progress shrink.Progress) error {
 	began := time.Now()
 	before := -1
 	// The first order is empty. It only reads the state, to check that the keys fit before any slot
 	// moves.
-	for order := (cluster.Order{}); ; order = (cluster.Order{Shards: shrink.Shards, For: shrinkFor}) {
+	for order := (cluster.Order{}); ; order = (cluster.Order{Shards: progress.Shards, For: shrinkFor}) {
 		states, problem := s.ask(ctx, order)
-		left, err := shrink.Update(time.Since(began), states)
+		left, err := progress.Update(time.Since(began), states)
 		if err != nil {
 			return errors.Join(err, problem)
 		}
 		if left == 0 {
-			_, _ = s.ask(ctx, cluster.Order{Shards: shrink.Shards, For: shrunkFor})
-			fmt.Fprintf(s.stdout, "%d shards have all keys (%s)\n", shrink.Shards, time.Since(began).Round(time.Second))
+			_, _ = s.ask(ctx, cluster.Order{Shards: progress.Shards, For: shrunkFor})
+			fmt.Fprintf(s.stdout, "%d shards have all keys (%s)\n", progress.Shards, time.Since(began).Round(time.Second))
 			return nil
 		}
 		if left != before {
-			fmt.Fprintf(s.stdout, "%d slots have to move to the first %d shards\n", left, shrink.Shards)
+			fmt.Fprintf(s.stdout, "%d slots have to move to the first %d shards\n", left, progress.Shards)
 		}
 		before = left
 		select {

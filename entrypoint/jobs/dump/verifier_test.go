@@ -1,4 +1,4 @@
-package rdb
+package dump
 
 import (
 	"encoding/binary"
@@ -7,16 +7,16 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestWhole(t *testing.T) {
+func TestVerifier(t *testing.T) {
 	const sum = 0xe9c6d914c4b8d9ca // crc64.c of the servers names it for these digits
 	data := binary.LittleEndian.AppendUint64([]byte("123456789"), sum)
 	check := func(data []byte, step int) error {
-		var w Whole
+		var v Verifier
 		for rest := data; len(rest) > 0; rest = rest[min(step, len(rest)):] {
-			_, _ = w.Write(rest[:min(step, len(rest))])
+			_, _ = v.Write(rest[:min(step, len(rest))])
 		}
-		require.EqualValues(t, len(data), w.Size)
-		return w.Check()
+		require.EqualValues(t, len(data), v.Size)
+		return v.Check()
 	}
 	for step := 1; step <= len(data); step++ {
 		require.NoError(t, check(data, step), "written in pieces of %d", step)

@@ -1,0 +1,84 @@
+// Package shrink decides whether shards can be removed, and when that is done. It does no I/O and reads no clock.
+package shrink
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/helm-valkey/helm-valkey/entrypoint/cluster"
+)
+
+// Progress tracks the slots that still have to move.
+type Progress struct {
+	Shards  int           // number of shards that stay
+	Timeout time.Duration // how long there may be no progress
+
+	began     bool
+	remaining int
+	moved     time.Duration // when the last slot moved
+}
+
+// Update returns how many slots still have to move, given the states of all pods. It returns an error if there is no
+// progress.
+func (p *Progress) Update(now time.Duration, states []cluster.State) (left int, err error) {
+	var shards []string
+	var nodes []cluster.Node
+	moving := false
+	for _, state := range states {
+		nodes = append(nodes, state.Node)
+		if p.stays(state) {
+			shards = append(shards, cluster.Shard(state.Pod))
+		}
+		moving = moving || state.Moving
+	}
+	left = cluster.Missing(shards, nodes)
+	if left == 0 {
+		return 0, nil
+	}
+	if !p.began {
+		if err := p.shortage(states); err != nil {
+			return left, err
+		}
+	}
+	if !p.began || left < p.remaining || moving {
+		p.began, p.moved = true, now
+	}
+	p.remaining = left
+	if now-p.moved > p.Timeout {
+		return left, fmt.Errorf("%d slots of the removed shards have not moved for %s: %s", left, p.Timeout, p.obstacles(states))
+	}
+	return left, nil
+}
+
+func (p *Progress) stays(state cluster.State) bool { return state.Shard >= 0 && state.Shard < p.Shards }
+
+func (p *Progress) obstacles(states []cluster.State) string {
+	var all []string
+	for _, state := range states {
+		if !p.stays(state) && state.Obstacle != "" {
+			all = append(all, state.Obstacle)
+		}
+	}
+	slices.Sort(all)
+	return cmp.Or(strings.Join(slices.Compact(all), "; "), "their shards report no master")
+}
+
+// shortage returns an error if the keys of all shards do not fit into the memory of those that stay.
+func (p *Progress) shortage(states []cluster.State) error {
+	var keys int64
+	for _, state := range states {
+		if state.Master {
+			keys += state.Memory.Keys
+		}
+	}
+	for _, state := range states {
+		m := state.Memory
+		if need := m.Used - m.Keys + keys/int64(p.Shards); p.stays(state) && m.Limit > 0 && need > m.Limit {
+			return fmt.Errorf("%s would need %d MiB of memory, and may use %d: raise its limit, or keep more shards", state.Pod, need>>20, m.Limit>>20)
+		}
+	}
+	return nil
+}
