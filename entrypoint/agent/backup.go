@@ -4,7 +4,6 @@ package agent
 
 import (
 	"net"
-	"path/filepath"
 	"strconv"
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/backup"
@@ -14,17 +13,11 @@ import (
 	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
 )
 
-func (a *Agent) backupFile() string {
-	return filepath.Join(a.settings.Data.Dir, "entrypoint-backup.json")
-}
-
 // backedUp answers a backup job with the state of this pod, and records what the job reports.
 func (a *Agent) backedUp(r backup.Record) backup.Pod {
 	s := a.snapshot()
 	if known := s.Backups.Join(r); known != s.Backups {
-		if err := data.Save(a.backupFile(), known, data.Cached); err != nil {
-			a.log.Warn("can't save the time of the last backup", "error", err)
-		}
+		a.save(backupFile, known, data.Cached)
 		a.report(r)
 	}
 	p := backup.Pod{

@@ -30,16 +30,14 @@ func New(s settings.Settings, binary string, release engine.Release, children *p
 	a.discovery = peer.NewDiscovery(a.directory, log, func(found peer.Survey) { a.report(found) })
 	start := controller.Start{ID: rand.Uint64() | 1, Epoch: time.Now().Unix() - int64(clock.Now()/time.Second)}
 	if err := loadCreated(s.Server.RunDir, &start.Created); err != nil {
-		log.Warn("can't note when this pod was created", "error", err)
+		log.Warn("can't record when this pod was created", "error", err)
 	}
-	if err := data.Load(a.backupFile(), &start.Backup); err != nil {
-		log.Warn("can't read the time of the last backup", "error", err)
-	}
+	a.load(backupFile, &start.Backup)
 	file := RecordFile
 	if s.Sharded() && a.witness() {
 		file += "-" + s.Shard
 	}
-	a.records = newRecords(filepath.Join(s.Data.Dir, file), s.PodName, log, a.report)
+	a.records = newRecords(a.path(file), s.PodName, log, a.report)
 	start.Record = a.records.load()
 	dir, err := data.Open(s.Data.Dir, s.Data.Persistence, start.Record.Process)
 	if err != nil {
@@ -47,9 +45,7 @@ func New(s settings.Settings, binary string, release engine.Release, children *p
 	}
 	start.Last = dir.Last
 	if !a.witness() {
-		if err := data.Load(a.restoreFile(), &start.Chosen); err != nil {
-			log.Warn("can't read which backup is being restored", "error", err)
-		}
+		a.load(restoreFile, &start.Chosen)
 		a.recallPasswords()
 		a.recallSettings()
 	}

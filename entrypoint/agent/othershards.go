@@ -43,10 +43,7 @@ func (c *shardPoller) run(ctx context.Context) {
 		if patience = min(2*patience, maxPollPause); answered {
 			patience = minPollPause
 		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(patience):
-		}
+		_ = clock.Sleep(ctx, patience)
 	}
 }
 

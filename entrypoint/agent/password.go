@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"maps"
 	"net"
-	"path/filepath"
 	"time"
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/controller"
@@ -51,10 +50,6 @@ func (a *Agent) everySecond(ctx context.Context) {
 	}
 }
 
-func (a *Agent) passwordFile() string {
-	return filepath.Join(a.settings.Data.Dir, "entrypoint-password.json")
-}
-
 // recallPasswords reads which passwords were valid when the pod stopped. So clients can use the old password for a
 // while, even if it was changed while every pod restarted.
 func (a *Agent) recallPasswords() {
@@ -62,9 +57,7 @@ func (a *Agent) recallPasswords() {
 		return
 	}
 	before := settings.Validities{}
-	if err := data.Load(a.passwordFile(), &before); err != nil {
-		a.log.Warn("can't read the previous passwords", "error", err)
-	}
+	a.load(passwordFile, &before)
 	a.settings.Password.Recall(before)
 }
 
@@ -74,9 +67,7 @@ func (a *Agent) rememberPasswords(before settings.Validities) settings.Validitie
 	if a.witness() || maps.Equal(known, before) {
 		return known
 	}
-	if err := data.Save(a.passwordFile(), known, data.Cached); err != nil {
-		a.log.Warn("can't save which passwords are valid", "error", err)
-	}
+	a.save(passwordFile, known, data.Cached)
 	return known
 }
 

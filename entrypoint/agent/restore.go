@@ -3,19 +3,11 @@
 package agent
 
 import (
-	"path/filepath"
-
 	"github.com/helm-valkey/helm-valkey/entrypoint/backup"
 	"github.com/helm-valkey/helm-valkey/entrypoint/controller"
 	"github.com/helm-valkey/helm-valkey/entrypoint/data"
 	"github.com/helm-valkey/helm-valkey/entrypoint/image"
 )
-
-// restoreFile keeps the name of the backup that the data beside it comes from, until all shards are restored.
-// Without it, the others would take that data for newer than the backup after a restart, and start empty.
-func (a *Agent) restoreFile() string {
-	return filepath.Join(a.settings.Data.Dir, "entrypoint-restore.json")
-}
 
 func (w workers) FetchBackup(name string, shard, shards int) {
 	go func() { w.agent.report(w.agent.fetch(name, shard, shards)) }()
@@ -34,7 +26,7 @@ func (a *Agent) fetch(name string, shard, shards int) controller.Fetched {
 	}}
 	f := controller.Fetched{}
 	if f.Empty, f.Err = job.Fetch(name, shard, shards); f.Err == nil {
-		f.Err = data.Save(a.restoreFile(), chosen, data.Durable)
+		f.Err = data.Save(a.path(restoreFile), chosen, data.Durable)
 	}
 	return f
 }

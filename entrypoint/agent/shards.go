@@ -47,10 +47,7 @@ func (s *shards) run(stopping, ending context.Context, a *Agent) {
 			s.update(ending, a, all)
 			a.report(controller.Layout(all))
 		}
-		select {
-		case <-stopping.Done():
-		case <-time.After(shardsEvery):
-		}
+		_ = clock.Sleep(stopping, shardsEvery)
 	}
 }
 

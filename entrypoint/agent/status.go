@@ -8,7 +8,6 @@ import (
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/clock"
 	"github.com/helm-valkey/helm-valkey/entrypoint/controller"
-	"github.com/helm-valkey/helm-valkey/entrypoint/data"
 	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
 	"github.com/helm-valkey/helm-valkey/entrypoint/metrics"
 )
@@ -113,7 +112,7 @@ func (a *Agent) Status() Status {
 		Term: s.Promised.Number, Leader: s.Leader, Members: s.Members, Peers: s.Peers, Loss: s.Loss, Slots: s.Slots,
 		Address: controller.Address(a.settings), Engine: a.release.Engine, Release: a.release.Version(),
 		Data: Data{
-			Keys: i.Keys(), HasData: data.HasData(i), Persistence: a.settings.Data.Persistence, Volume: a.settings.Data.Volume,
+			Keys: i.Keys(), HasData: i.HasData(), Persistence: a.settings.Data.Persistence, Volume: a.settings.Data.Volume,
 			Loading: l.Loading(), DiskFails: l.UnwritableSince > 0, Damaged: l.Damaged,
 		},
 		Replication: Replication{

@@ -5,7 +5,6 @@ package agent
 import (
 	"context"
 	"maps"
-	"path/filepath"
 	"sync/atomic"
 	"time"
 
@@ -38,17 +37,11 @@ const (
 	exchangeFor = 2 * time.Second
 )
 
-func (a *Agent) settingsFile() string {
-	return filepath.Join(a.settings.Data.Dir, "entrypoint-settings.json")
-}
-
 // recallSettings reads what was set before this pod was restarted.
 func (a *Agent) recallSettings() {
 	a.shared.changed = make(chan struct{}, 1)
 	settings := unreplicated.Settings{}
-	if err := data.Load(a.settingsFile(), &settings); err != nil {
-		a.log.Warn("can't read the settings that were made at run time", "error", err)
-	}
+	a.load(settingsFile, &settings)
 	a.shared.Set(settings)
 }
 
@@ -77,9 +70,7 @@ func (a *Agent) syncShared(ctx context.Context) {
 	began := clock.Now()
 	for turn := 0; ; turn++ {
 		if now := a.shared.Settings(); !maps.Equal(now, saved) {
-			if err := data.Save(a.settingsFile(), now, data.Cached); err != nil {
-				a.log.Warn("can't save the settings that were made at run time", "error", err)
-			}
+			a.save(settingsFile, now, data.Cached)
 			saved = now
 		}
 		pause := shareEvery

@@ -5,7 +5,6 @@ package agent
 import (
 	"context"
 	"os"
-	"path/filepath"
 	"time"
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/backup"
@@ -58,15 +57,15 @@ func (w workers) SetPeerIPs(ips []string) { w.agent.shared.pods.Store(&ips) }
 func (w workers) SaveChosen(chosen backup.Chosen) {
 	go func() { // the disk may stall
 		if chosen == (backup.Chosen{}) {
-			os.Remove(w.agent.restoreFile())
-		} else if err := data.Save(w.agent.restoreFile(), chosen, data.Durable); err != nil {
-			w.agent.log.Warn("can't save which backup is being restored", "error", err)
+			os.Remove(w.agent.path(restoreFile))
+		} else {
+			w.agent.save(restoreFile, chosen, data.Durable)
 		}
 	}()
 }
 
 func (w workers) DropFetched() {
-	go os.Remove(filepath.Join(w.agent.settings.Data.Dir, data.Restored)) // the disk may stall
+	go os.Remove(w.agent.path(data.Restored)) // the disk may stall
 }
 
 func (w workers) StopSurveys() {
@@ -148,7 +147,7 @@ func (w workers) Finish(deadline time.Duration, emptied bool) {
 // forgetCluster deletes the server's cluster identity, so that the pod joins as a new server if its shard
 // is added again. The other servers reject the old identity for a minute after CLUSTER FORGET.
 func (w workers) forgetCluster() {
-	if err := os.Remove(filepath.Join(w.agent.settings.Data.Dir, conf.NodesFile)); err != nil {
+	if err := os.Remove(w.agent.path(conf.NodesFile)); err != nil {
 		w.agent.log.Warn("can't delete the server's cluster identity", "error", err)
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/helm-valkey/helm-valkey/entrypoint/clock"
 	"github.com/helm-valkey/helm-valkey/entrypoint/data"
 	"github.com/helm-valkey/helm-valkey/entrypoint/exit"
 	"github.com/helm-valkey/helm-valkey/entrypoint/port"
@@ -92,10 +93,8 @@ func (c *claim) retry(stopping context.Context, try func() error) error {
 			c.log.Warn("this pod can't start yet", "reason", last)
 			c.pages.Store(web.Blocked(c.settings.PodName, last))
 		}
-		select {
-		case <-stopping.Done():
-			return stopping.Err()
-		case <-time.After(retryClaim):
+		if err := clock.Sleep(stopping, retryClaim); err != nil {
+			return err
 		}
 	}
 }

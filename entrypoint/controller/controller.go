@@ -263,7 +263,7 @@ func (c *Controller) updateStatus(l Observed) {
 	if l.Process == 0 && c.observed.Process != 0 && !c.leaving.exiting {
 		c.counters.Restarts++
 	}
-	l.hasData = data.HasData(l.Info)
+	l.hasData = l.Info.HasData()
 	c.observed = l
 	if c.Settings.Role == settings.Shard {
 		c.updateView(l.Status)

@@ -6,7 +6,6 @@ import (
 	"bufio"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -109,7 +108,7 @@ func (d *Dir) Repair() (r Repaired, err error) {
 		return r, fmt.Errorf("%s is damaged at its beginning: %w", filepath.Base(found.path), ErrNothingLeft)
 	}
 	r = Repaired{File: filepath.Base(found.path), Kept: found.good, Lost: found.size - found.good}
-	if err := keepRest(found, d.file(fmt.Sprintf("%s.%d%s", r.File, r.Kept, damaged))); err != nil {
+	if err := copyFile(found.path, found.good, d.file(fmt.Sprintf("%s.%d%s", r.File, r.Kept, damaged))); err != nil {
 		return r, fmt.Errorf("keep the damaged rest: %w", err)
 	}
 	if err := d.forget(later); err != nil {
@@ -125,20 +124,6 @@ func (d *Dir) Repair() (r Repaired, err error) {
 	// The saved State does not describe the repaired data.
 	d.state = State{Files: settings.AOF}
 	return r, errors.Join(os.Truncate(found.path, found.good), d.save(Cached))
-}
-
-func keepRest(d damage, to string) error {
-	in, err := os.Open(d.path)
-	if err != nil {
-		return err
-	}
-	defer in.Close()
-	out, err := os.Create(to)
-	if err != nil {
-		return err
-	}
-	_, err = io.Copy(out, io.NewSectionReader(in, d.good, d.size-d.good))
-	return errors.Join(err, out.Sync(), out.Close())
 }
 
 func (d *Dir) manifest() string {

@@ -45,7 +45,7 @@ func (s *State) update(i info.Info, persistence string) bool {
 		offset = s.Offset
 	}
 	s.advance(i["master_replid"], offset, i["master_replid2"], i.Int("second_repl_offset")-1)
-	s.HasData = HasData(i)
+	s.HasData = i.HasData()
 	s.Clean = false
 	// A complete file stays complete during a rewrite.
 	rewriting := i.Is("aof_rewrite_in_progress") || i.Is("aof_rewrite_scheduled")
@@ -77,9 +77,6 @@ func (s *State) writtenPosition() Position {
 	p.Offset, p.HasData = s.Written, s.HasData && s.Written > 0
 	return p
 }
-
-// HasData reports whether there is any data: keys or functions.
-func HasData(i info.Info) bool { return i.Keys() > 0 || i.Int("number_of_functions") > 0 }
 
 // bootID identifies this boot of the machine; "" if it is unknown.
 func bootID() string {

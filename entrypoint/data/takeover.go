@@ -48,7 +48,7 @@ func TakeOver(volume, dir string) (from string, err error) {
 	if free, err := free(volume); err != nil || free < 2*size {
 		return "", errors.Join(err, fmt.Errorf("copy %s: the volume needs %d MB of free space, and has %d MB", from, 2*size>>20+1, free>>20))
 	}
-	if err := duplicate(from, copied); err != nil {
+	if err := copyTree(from, copied); err != nil {
 		return "", fmt.Errorf("copy %s: %w", from, err)
 	}
 	return from, os.Rename(copied, filepath.Join(dir, filepath.Base(from)))
@@ -81,31 +81,35 @@ func free(path string) (int64, error) {
 	return int64(s.Bavail) * s.Bsize, nil
 }
 
-// duplicate copies a file, or a directory of files. The manifest of append-only files is the last one in the directory, and
+// copyTree copies a file, or a directory of files. The manifest of append-only files is the last one in the directory, and
 // is copied first. If the other server starts new files meanwhile, a listed file is missing, which is an error.
-func duplicate(from, to string) error {
+func copyTree(from, to string) error {
 	entries, err := os.ReadDir(from)
 	if errors.Is(err, syscall.ENOTDIR) {
-		return duplicateFile(from, to)
+		return copyFile(from, 0, to)
 	}
 	if err == nil {
 		err = os.Mkdir(to, 0o700)
 	}
 	for _, entry := range slices.Backward(entries) {
 		if err == nil {
-			err = duplicateFile(filepath.Join(from, entry.Name()), filepath.Join(to, entry.Name()))
+			err = copyFile(filepath.Join(from, entry.Name()), 0, filepath.Join(to, entry.Name()))
 		}
 	}
 	return err
 }
 
-func duplicateFile(from, to string) error {
+// copyFile copies a file from an offset on, and waits for the disk.
+func copyFile(from string, offset int64, to string) error {
 	in, err := os.Open(from)
 	if err != nil {
 		return err
 	}
 	defer in.Close()
-	out, err := os.OpenFile(to, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if _, err := in.Seek(offset, io.SeekStart); err != nil {
+		return err
+	}
+	out, err := os.OpenFile(to, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
 	if err != nil {
 		return err
 	}

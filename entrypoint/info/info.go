@@ -74,6 +74,9 @@ func (i Info) Keys() int64 {
 	return keys
 }
 
+// HasData reports whether the server has any data: keys or functions.
+func (i Info) HasData() bool { return i.Keys() > 0 || i.Int("number_of_functions") > 0 }
+
 // Databases lists keys, expires and so on by database number ("0").
 func (i Info) Databases() map[string]map[string]string {
 	databases := map[string]map[string]string{}

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/helm-valkey/helm-valkey/entrypoint/data"
+	"github.com/helm-valkey/helm-valkey/entrypoint/clock"
 	"github.com/helm-valkey/helm-valkey/entrypoint/engine"
 	"github.com/helm-valkey/helm-valkey/entrypoint/info"
 	"github.com/helm-valkey/helm-valkey/entrypoint/resp"
@@ -146,10 +146,8 @@ func (c *Cutover) awaitSync(ctx context.Context) (State, error) {
 			// A timeout is often caused by the deadline. The error before it says more.
 			last = err
 		}
-		select {
-		case <-ctx.Done():
+		if clock.Sleep(ctx, pollInterval) != nil {
 			return state, fmt.Errorf("not in sync with %s: %w", c.Source.Address(), last)
-		case <-time.After(pollInterval):
 		}
 	}
 }
@@ -210,7 +208,7 @@ func (c *Cutover) catchUp(ctx context.Context, still time.Duration) error {
 		if err = c.awaitOffset(ctx, before); err != nil {
 			break
 		}
-		sleep(ctx, still)
+		_ = clock.Sleep(ctx, still)
 		var now State
 		if now, err = c.Source.Status(ctx); err == nil && now.Changes == before.Changes && now.Replid == before.Replid {
 			return nil
@@ -243,7 +241,7 @@ func (c *Cutover) awaitOffset(ctx context.Context, outside State) error {
 		case ctx.Err() != nil:
 			return fmt.Errorf("%d bytes are missing: %w", missing, ctx.Err())
 		}
-		sleep(ctx, catchUpInterval)
+		_ = clock.Sleep(ctx, catchUpInterval)
 	}
 }
 
@@ -269,7 +267,7 @@ func (c *Cutover) awaitReplicas(ctx context.Context) error {
 		if late == nil || ctx.Err() != nil {
 			return late
 		}
-		sleep(ctx, catchUpInterval)
+		_ = clock.Sleep(ctx, catchUpInterval)
 	}
 	return err
 }
@@ -282,7 +280,7 @@ func (c *Cutover) withoutSource(ctx context.Context) error {
 	}
 	if c.Source != nil {
 		state, err := c.Source.Status(ctx)
-		lost := err == nil && !state.Loading && !state.HasData && data.HasData(i) && i["master_link_status"] != "up"
+		lost := err == nil && !state.Loading && !state.HasData && i.HasData() && i["master_link_status"] != "up"
 		if (err == nil || isServerError(err)) && !lost {
 			return fmt.Errorf("%s is not gone: it answers; promote without --source-is-gone", c.Source.Address())
 		}
@@ -290,7 +288,7 @@ func (c *Cutover) withoutSource(ctx context.Context) error {
 	switch {
 	case i.Is("loading"), i.Is("master_sync_in_progress"):
 		return errors.New("a full sync is running, or data is being loaded")
-	case !data.HasData(i):
+	case !i.HasData():
 		return errors.New("no data was copied from there: this release is empty")
 	}
 	return c.Commit(ctx, i["run_id"])
@@ -302,11 +300,4 @@ func (c *Cutover) info(ctx context.Context) (info.Info, error) {
 		return nil, fmt.Errorf("read the status of this pod's server: %w", err)
 	}
 	return i, nil
-}
-
-func sleep(ctx context.Context, d time.Duration) {
-	select {
-	case <-ctx.Done():
-	case <-time.After(d):
-	}
 }

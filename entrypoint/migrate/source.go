@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/certs"
+	"github.com/helm-valkey/helm-valkey/entrypoint/clock"
 	"github.com/helm-valkey/helm-valkey/entrypoint/engine"
 	"github.com/helm-valkey/helm-valkey/entrypoint/info"
 	"github.com/helm-valkey/helm-valkey/entrypoint/resp"
@@ -67,7 +68,7 @@ func read(fields info.Info) (State, error) {
 		Replid:  fields["master_replid"],
 		Offset:  fields.Int("master_repl_offset"),
 		Changes: fields["rdb_changes_since_last_save"] + " " + fields["rdb_last_save_time"],
-		HasData: fields.Keys() > 0 || fields.Int("number_of_functions") > 0,
+		HasData: fields.HasData(),
 		Loading: fields.Is("loading") || fields.Is("async_loading"),
 		Cluster: fields.Is("cluster_enabled"),
 		Release: release,
@@ -153,12 +154,10 @@ const liftAgainAfter = 200 * time.Millisecond
 // Lift removes the fence, and restores the previous setting.
 func (s *Source) Lift(ctx context.Context, release engine.Release) error {
 	err := s.lift(ctx, release)
-	select {
-	case <-ctx.Done():
+	if clock.Sleep(ctx, liftAgainAfter) != nil {
 		return err
-	case <-time.After(liftAgainAfter):
-		return s.lift(ctx, release)
 	}
+	return s.lift(ctx, release)
 }
 
 func (s *Source) lift(ctx context.Context, release engine.Release) error {

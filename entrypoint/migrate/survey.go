@@ -37,10 +37,7 @@ func (s *Source) Watch(ctx context.Context, report func(Survey)) {
 			last.Good = last.At
 		}
 		report(last)
-		select {
-		case <-ctx.Done():
-		case <-time.After(surveyEvery):
-		}
+		_ = clock.Sleep(ctx, surveyEvery)
 	}
 }
 

@@ -160,7 +160,7 @@ const retrySnapshot = 5 * time.Second
 // in a file of its own. That concerns writes that only this pod has, and all of its data if
 // the master is empty and never had it.
 func (w *watcher) mayFollow(master data.Position) bool {
-	own := data.Position{HasData: data.HasData(w.status.Info) && !w.disk.kept, Forks: w.status.forks}
+	own := data.Position{HasData: w.status.Info.HasData() && !w.disk.kept, Forks: w.status.forks}
 	own.Replid, own.Offset = w.status.Position()
 	saved := w.disk.saving.Replid == own.Replid && w.disk.saving.Offset == own.Offset
 	if !w.dir.Diverged(master) && (master.HasData || own.Within(master)) {

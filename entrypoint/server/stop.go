@@ -8,7 +8,6 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/helm-valkey/helm-valkey/entrypoint/data"
 	"github.com/helm-valkey/helm-valkey/entrypoint/info"
 	"github.com/helm-valkey/helm-valkey/entrypoint/resp"
 	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
@@ -64,7 +63,7 @@ func (w *watcher) howToStop() string {
 	only := w.settings.Data.Persistence == settings.RDB
 	rejoins := w.settings.Data.Persistence == settings.AOF && w.settings.Data.Volume && w.status.replica() && w.status.SaveTime() < time.Until(w.deadline)
 	deleted := only && (w.status.Master() || w.status.Linked())
-	if !only && !rejoins || !data.HasData(i) && !deleted || w.status.Loading() || w.status.Syncing() {
+	if !only && !rejoins || !i.HasData() && !deleted || w.status.Loading() || w.status.Syncing() {
 		return "NOSAVE"
 	}
 	return "SAVE"

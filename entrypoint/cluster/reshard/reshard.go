@@ -12,6 +12,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/helm-valkey/helm-valkey/entrypoint/clock"
 	"github.com/helm-valkey/helm-valkey/entrypoint/cluster"
 	"github.com/helm-valkey/helm-valkey/entrypoint/info"
 	"github.com/helm-valkey/helm-valkey/entrypoint/resp"
@@ -118,10 +119,8 @@ func (l link) raiseEpoch(ctx context.Context) error {
 		case time.Since(began) > timeout:
 			return fmt.Errorf("move slots: the other server does not learn of epoch %d", own)
 		}
-		select {
-		case <-time.After(pollInterval):
-		case <-ctx.Done():
-			return ctx.Err()
+		if err := clock.Sleep(ctx, pollInterval); err != nil {
+			return err
 		}
 	}
 }
@@ -241,10 +240,8 @@ func (l link) moveAtOnce(ctx context.Context, move cluster.Move) error {
 // watch waits until the server has moved the slots.
 func (l link) watch(ctx context.Context, last job) error {
 	for since := time.Now(); ; {
-		select {
-		case <-time.After(pollInterval):
-		case <-ctx.Done():
-			return errors.Join(ctx.Err(), l.cancel(context.WithoutCancel(ctx)))
+		if err := clock.Sleep(ctx, pollInterval); err != nil {
+			return errors.Join(err, l.cancel(context.WithoutCancel(ctx)))
 		}
 		now, err := l.job(ctx)
 		switch {

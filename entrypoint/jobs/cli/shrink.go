@@ -12,6 +12,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/helm-valkey/helm-valkey/entrypoint/clock"
 	"github.com/helm-valkey/helm-valkey/entrypoint/cluster"
 	"github.com/helm-valkey/helm-valkey/entrypoint/exit"
 	"github.com/helm-valkey/helm-valkey/entrypoint/jobs/shrink"
@@ -82,10 +83,8 @@ func (s shrinking) run(ctx context.Context, progress shrink.Progress) error {
 			fmt.Fprintf(s.stdout, "%d slots have to move to the first %d shards\n", left, progress.Shards)
 		}
 		before = left
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-time.After(shrinkEvery):
+		if err := clock.Sleep(ctx, shrinkEvery); err != nil {
+			return err
 		}
 	}
 }

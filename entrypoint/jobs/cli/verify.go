@@ -15,6 +15,7 @@ import (
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/acl"
 	"github.com/helm-valkey/helm-valkey/entrypoint/certs"
+	"github.com/helm-valkey/helm-valkey/entrypoint/clock"
 	"github.com/helm-valkey/helm-valkey/entrypoint/exit"
 	"github.com/helm-valkey/helm-valkey/entrypoint/resp"
 	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
@@ -141,10 +142,8 @@ func repeat(ctx context.Context, stdout io.Writer, step string, try func() error
 		if last == nil || !errors.As(err, &late) || !late.Timeout() {
 			last = err
 		}
-		select {
-		case <-ctx.Done():
+		if clock.Sleep(ctx, verifyEvery) != nil {
 			return fmt.Errorf("%s: %w", step, last)
-		case <-time.After(verifyEvery):
 		}
 	}
 }

@@ -1,0 +1,34 @@
+//go:build linux
+
+package agent
+
+import (
+	"path/filepath"
+
+	"github.com/helm-valkey/helm-valkey/entrypoint/data"
+)
+
+// The agent's files beside the data. The pod works without any of them.
+const (
+	backupFile   = "entrypoint-backup.json"   // the times of the last backups
+	passwordFile = "entrypoint-password.json" // which passwords are valid
+	settingsFile = "entrypoint-settings.json" // what clients have set at run time
+	// restoreFile has the name of the backup that the data beside it comes from, until all shards are restored.
+	// Without it, the others would take that data for newer than the backup after a restart, and start empty.
+	restoreFile = "entrypoint-restore.json"
+)
+
+// path returns the path of a file in the data directory.
+func (a *Agent) path(file string) string { return filepath.Join(a.settings.Data.Dir, file) }
+
+func (a *Agent) load(file string, value any) {
+	if err := data.Load(a.path(file), value); err != nil {
+		a.log.Warn("can't read a file: starting without it", "file", file, "error", err)
+	}
+}
+
+func (a *Agent) save(file string, value any, durability data.Durability) {
+	if err := data.Save(a.path(file), value, durability); err != nil {
+		a.log.Warn("can't save a file", "file", file, "error", err)
+	}
+}
