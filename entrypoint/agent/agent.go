@@ -4,22 +4,25 @@
 // connects them to the outside: it hands events to the controller, one at a time, and its workers carry out the
 // controller's orders:
 //
-//	workers.go       what the controller orders
-//	records.go       saves the machine's record
+//	messages.go      sends messages to other pods, and answers theirs
+//	records.go       saves the machine's record; files.go has the agent's other files
+//	workers.go       runs handovers, and shuts the pod down
 //	endpoint.go      opens the write endpoint
-//	messages.go      answers other pods
-//	password.go      reloads passwords, users and certificates
+//	reload.go        reloads passwords, users and certificates
 //	unreplicated.go  shares the scripts and settings of clients with the other pods
 //	sentinel.go      serves the Sentinel protocol
-//	promote.go       runs the promote command, for a release that follows an external master
+//	external.go      polls an external master, and runs the promote command
 //	shards.go        votes in the elections of other shards, and polls them (othershards.go)
-//	backup.go        answers backup jobs, and records the last backup
-//	probes.go        probes, metrics and the status command, from a controller.Snapshot
+//	reshard.go       moves slots to other shards
+//	backup.go        answers backup jobs, and downloads a backup to restore
+//	probes.go        probes and metrics, from a controller.Snapshot; status.go does the same for people
 package agent
 
 import (
 	"context"
 	"log/slog"
+	"os"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -131,4 +134,22 @@ func (a *Agent) loop(stop <-chan struct{}) (code int) {
 		}
 		a.controller.Handle(now, event)
 	}
+}
+
+// observe reports a status. It reads a file, which the controller must not.
+func (a *Agent) observe(l *server.Status) {
+	o := controller.Observed{Status: l}
+	if l.Info != nil {
+		o.DataLocation = dataLocation(a.settings)
+	}
+	a.report(o)
+}
+
+// dataLocation returns where the data of the release is, or "" if that is here.
+func dataLocation(s settings.Settings) string {
+	location, _ := os.ReadFile(s.Data.LocationFile) // without the file, there is no other data
+	if text := strings.TrimSpace(string(location)); text != s.Location() {
+		return text
+	}
+	return ""
 }

@@ -9,37 +9,45 @@ import (
 )
 
 // PeerHandler serves requests from other pods and from operators' commands.
-func (a *Agent) PeerHandler() port.Handler {
-	return peer.Sessions(a.key, func(l controller.Envelope) any {
-		if l.Promote != nil {
-			return a.promote(*l.Promote)
-		}
-		if l.Shrink != nil {
-			return a.shrink(*l.Shrink)
-		}
-		if l.Repair != nil {
-			return a.server.Repair(*l.Repair)
-		}
-		if l.HandOver != "" {
-			return a.handOverNow()
-		}
-		if l.Unreplicated != nil {
-			return a.mergeShared(*l.Unreplicated)
-		}
-		if l.Backup != nil {
-			return a.backedUp(*l.Backup)
-		}
-		voter := a.voterFor(l.Shard)
-		if voter == nil {
-			return nil
-		}
-		r := controller.Incoming{Envelope: l, Answer: make(chan controller.Envelope, 1)}
-		voter.report(r)
-		select {
-		case answer := <-r.Answer:
-			return answer
-		case <-voter.ended:
-			return nil
-		}
+func (a *Agent) PeerHandler() port.Handler { return peer.Sessions(a.key, a.answer) }
+
+// answer returns the answer to a request, or nil to end the session.
+func (a *Agent) answer(request controller.Envelope) any {
+	switch {
+	case request.Promote != nil:
+		return a.promote(*request.Promote)
+	case request.Shrink != nil:
+		return a.shrink(*request.Shrink)
+	case request.Repair != nil:
+		return a.server.Repair(*request.Repair)
+	case request.HandOver != "":
+		return a.handOverNow()
+	case request.Unreplicated != nil:
+		return a.mergeShared(*request.Unreplicated)
+	case request.Backup != nil:
+		return a.backedUp(*request.Backup)
+	}
+	voter := a.voterFor(request.Shard)
+	if voter == nil {
+		return nil
+	}
+	incoming := controller.Incoming{Envelope: request, Answer: make(chan controller.Envelope, 1)}
+	voter.report(incoming)
+	select {
+	case answer := <-incoming.Answer:
+		return answer
+	case <-voter.ended:
+		return nil
+	}
+}
+
+func (w workers) Send(to, ip string, message controller.Envelope, delivered func(controller.Delivered)) {
+	if delivered == nil {
+		delivered = func(d controller.Delivered) { w.agent.report(d) }
+	}
+	d := &controller.Delivered{To: to}
+	w.agent.sender.Send(ip, message, &d.Answer, func(err error) {
+		d.Err = err
+		delivered(*d)
 	})
 }

@@ -91,3 +91,7 @@ func (r *records) run() {
 		r.report(controller.Saved{Number: n.number})
 	}
 }
+
+func (w workers) SaveRecord(record mastership.Record, number int) {
+	w.agent.records.save(record, number)
+}

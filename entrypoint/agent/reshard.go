@@ -13,6 +13,7 @@ import (
 	"github.com/helm-valkey/helm-valkey/entrypoint/cluster/reshard"
 	"github.com/helm-valkey/helm-valkey/entrypoint/controller"
 	"github.com/helm-valkey/helm-valkey/entrypoint/resp"
+	"github.com/helm-valkey/helm-valkey/entrypoint/server"
 )
 
 // moveAnswer is how long the server may take to move some keys.
@@ -46,4 +47,16 @@ func (a *Agent) move(ctx context.Context, move controller.SlotMove) error {
 			return resp.Dial(ctx, resp.Options{Addr: address, TLS: a.settings.Encryption(address), Username: acl.Shard, Password: login.Password, Timeout: moveAnswer})
 		},
 	}.Move(ctx, move.Move)
+}
+
+// shrink handles an order from the shrink command, and returns the pod's state, or nil if the pod has stopped.
+func (a *Agent) shrink(o cluster.Order) any {
+	e := controller.ShrinkOrder{Order: o, Memory: server.MemoryLimit(server.ControlGroup), Answer: make(chan cluster.State, 1)}
+	a.report(e)
+	select {
+	case state := <-e.Answer:
+		return state
+	case <-a.ended:
+		return nil
+	}
 }

@@ -7,11 +7,10 @@ import (
 	"os"
 	"time"
 
-	"github.com/helm-valkey/helm-valkey/entrypoint/backup"
+	"github.com/helm-valkey/helm-valkey/entrypoint/acl"
 	"github.com/helm-valkey/helm-valkey/entrypoint/clock"
 	"github.com/helm-valkey/helm-valkey/entrypoint/conf"
 	"github.com/helm-valkey/helm-valkey/entrypoint/controller"
-	"github.com/helm-valkey/helm-valkey/entrypoint/data"
 	"github.com/helm-valkey/helm-valkey/entrypoint/endpoint/command"
 	"github.com/helm-valkey/helm-valkey/entrypoint/handover"
 	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
@@ -22,23 +21,10 @@ import (
 // workers carry out the orders of the controller. See controller.Workers.
 type workers struct{ agent *Agent }
 
-func (w workers) SaveRecord(record mastership.Record, number int) {
-	w.agent.records.save(record, number)
-}
-
-func (w workers) Send(to, ip string, message controller.Envelope, delivered func(controller.Delivered)) {
-	if delivered == nil {
-		delivered = func(d controller.Delivered) { w.agent.report(d) }
-	}
-	d := &controller.Delivered{To: to}
-	w.agent.sender.Send(ip, message, &d.Answer, func(err error) {
-		d.Err = err
-		delivered(*d)
-	})
-}
-
 func (w workers) HandOver(address string, term mastership.Term) {
-	from, to := w.agent.server.Login(), w.agent.remoteLogin(address)
+	s := w.agent.settings
+	from := w.agent.server.Login()
+	to := resp.Options{Addr: address, TLS: s.Encryption(address), Username: acl.Replication, Password: s.Login(acl.Replication)}
 	paused := func() { w.agent.server.SetPausedUntil(clock.Now() + handover.HeldFor) }
 	go func() {
 		ctx, cancel := context.WithTimeout(context.Background(), handover.HeldFor)
@@ -53,26 +39,6 @@ func (w workers) HandOver(address string, term mastership.Term) {
 func (w workers) SetMissing(m peer.Missing) { w.agent.discovery.SetMissing(m) }
 
 func (w workers) SetPeerIPs(ips []string) { w.agent.shared.pods.Store(&ips) }
-
-func (w workers) SaveChosen(chosen backup.Chosen) {
-	go func() { // the disk may stall
-		if chosen == (backup.Chosen{}) {
-			os.Remove(w.agent.path(restoreFile))
-		} else {
-			w.agent.save(restoreFile, chosen, data.Durable)
-		}
-	}()
-}
-
-func (w workers) DropFetched() {
-	go os.Remove(w.agent.path(data.Restored)) // the disk may stall
-}
-
-func (w workers) StopSurveys() {
-	if w.agent.stopSurveys != nil {
-		w.agent.stopSurveys()
-	}
-}
 
 // announceFor is how long a hello message may take. The next one comes soon.
 const announceFor = 2 * time.Second

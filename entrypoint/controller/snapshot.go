@@ -209,37 +209,6 @@ func (c *Controller) explainData(status *mastership.Status) {
 	}
 }
 
-// machineStatus converts the server's status for package mastership.
-func (c *Controller) machineStatus(l Observed) *mastership.Server {
-	s := &mastership.Server{Asked: l.Asked, Process: l.Process, State: l.State, Since: l.Start.Since, Logged: l.Start.Position.Replid != ""}
-	if s.State == mastership.Up && c.waitsForData() {
-		s.State = mastership.Loading // so no pod is elected, and the others wait for this one
-	}
-	if s.State != mastership.Up {
-		return s
-	}
-	s.Master, s.LinkUp, s.Syncing = l.Master(), l.Linked(), l.Syncing() || l.SyncDropped
-	s.Resynced = l.Resynced
-	s.History, s.Offset = l.Position()
-	if before := l.Forks(); len(before) > 0 {
-		s.Before = before[0].Replid
-	}
-	s.Empty = !l.hasData
-	s.MinReplicas = l.MinReplicas
-	s.DiskFails = c.prefersHandover(l.Status)
-	if source := l.Source(); source != "" {
-		host, _, _ := net.SplitHostPort(source)
-		s.Source = c.registry.name(host)
-	}
-	for _, r := range l.Info.Replicas() {
-		// A client that only downloads a snapshot never confirms writes.
-		if name := c.registry.name(r.IP); name != r.IP || r.State == "online" {
-			s.Replicas = append(s.Replicas, name)
-		}
-	}
-	return s
-}
-
 // Address returns the address of a pod's server.
 func Address(s settings.Settings) string {
 	return net.JoinHostPort(s.PodIP, strconv.Itoa(s.Server.Port))

@@ -9,6 +9,7 @@ import (
 	"net"
 	"time"
 
+	"github.com/helm-valkey/helm-valkey/entrypoint/certs"
 	"github.com/helm-valkey/helm-valkey/entrypoint/controller"
 	"github.com/helm-valkey/helm-valkey/entrypoint/data"
 	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
@@ -83,4 +84,17 @@ func (a *Agent) oldLogins(s *controller.Snapshot) int {
 		n += a.endpoint.OldLogins(a.settings.Password.Text())
 	}
 	return n
+}
+
+// reloadCertificate reloads the certificate and returns what is wrong with it. It logs a new problem.
+func (a *Agent) reloadCertificate(store *certs.Store, before string) string {
+	store.Reload()
+	if a.witness() { // it has no server that has to load the certificate first
+		store.Use(store.Bundle())
+	}
+	problem := store.Problem()
+	if problem != "" && problem != before {
+		a.log.Warn("there is a problem with the certificate", "problem", problem)
+	}
+	return problem
 }
