@@ -15,9 +15,9 @@ import (
 
 // User is a user of the server.
 type User struct {
-	Name  string
-	Rules []string // as ACL SETUSER takes them, with hashes instead of passwords
-	Known bool     // the server certainly accepts the rules, because they are built in
+	Name    string
+	Rules   []string // as ACL SETUSER takes them, with hashes instead of passwords
+	Builtin bool     // so the server certainly accepts the rules
 	// Certified is set if the write endpoint logs in clients whose certificates name this user.
 	Certified bool
 }
@@ -40,7 +40,7 @@ const TestKeys = "entrypoint:verify:"
 const (
 	entrypointRights = "+ping +info +replconf +replicaof +bgsave +shutdown +config|get +config|set +script|load " +
 		"+client|list +client|kill +client|pause +client|unpause +acl|setuser +acl|deluser"
-	greetRights = "&" + command.HelloChannel + " +publish"
+	helloRights = "&" + command.HelloChannel + " +publish"
 	// Without SYNC: a replica falls back on it when its master refuses PSYNC for a moment. It would then know neither
 	// the id of its history nor its offset, and confirm no write.
 	replicationRights = "+ping +info +replconf +psync +command +eval"
@@ -59,19 +59,19 @@ func List(s settings.Settings, secret string) (users []User, problems []string, 
 	if s.Sharded() {
 		self += " " + shardRights
 	}
-	if s.Sentinels() {
-		self += " " + greetRights
+	if s.HasSentinels() {
+		self += " " + helloRights
 	}
-	users = []User{own(Entrypoint, self, secret)}
+	users = []User{builtin(Entrypoint, self, secret)}
 	if s.Key != nil {
 		rights := replicationRights
 		if s.Proxy.MaxStaleness > 0 {
 			rights += " " + markRights
 		}
-		users = append(users, own(Replication, rights, s.PasswordsOf(Replication)...), own(Test, testRights, s.PasswordsOf(Test)...))
+		users = append(users, builtin(Replication, rights, s.PasswordsOf(Replication)...), builtin(Test, testRights, s.PasswordsOf(Test)...))
 	}
 	if s.Sharded() {
-		users = append(users, own(Shard, moveRights, s.PasswordsOf(Shard)...))
+		users = append(users, builtin(Shard, moveRights, s.PasswordsOf(Shard)...))
 	}
 	if s.Password == nil {
 		return users, nil, nil // without a password, there is no access control
@@ -83,13 +83,13 @@ func List(s settings.Settings, secret string) (users []User, problems []string, 
 		}
 	}
 	for i := range l.users {
-		if u := &l.users[i]; !u.Known && s.Moves() {
+		if u := &l.users[i]; !u.Builtin && s.HasEndpoint() {
 			u.Rules = append(u.Rules, endpointRights(s)...)
 		}
 	}
-	l.complete(s.Password.Hashes())
-	if (s.Moves() || s.Role == settings.Sentinel) && s.TLS.ClientsUser != "" {
-		l.certify(s)
+	l.completeDefault(s.Password.Hashes())
+	if (s.HasEndpoint() || s.Role == settings.Sentinel) && s.TLS.ClientsUser != "" {
+		l.addCertificatePasswords(s)
 	}
 	return l.users, l.problems, nil
 }
@@ -99,22 +99,22 @@ func (u User) on() bool { return slices.Index(u.Rules, "on") > slices.Index(u.Ru
 
 // Accepts reports whether a password is the user's, or any will do.
 func (u User) Accepts(password string) bool {
-	any, own := false, false
+	noPassword, matches := false, false
 	for _, rule := range u.Rules { // as servers do, one after the other
 		switch {
 		case rule == "nopass", rule == "resetpass", rule == "reset":
-			any, own = rule == "nopass", false
+			noPassword, matches = rule == "nopass", false
 		case rule[0] == '#':
-			any, own = false, own || rule[1:] == settings.Hash(password)
+			noPassword, matches = false, matches || rule[1:] == settings.Hash(password)
 		case rule[0] == '!':
-			own = own && rule[1:] != settings.Hash(password)
+			matches = matches && rule[1:] != settings.Hash(password)
 		}
 	}
-	return u.on() && (any || own)
+	return u.on() && (noPassword || matches)
 }
 
-func own(name, rights string, passwords ...string) User {
-	return User{Name: name, Rules: append(append([]string{"on"}, hashes(passwords)...), strings.Fields("resetchannels "+rights)...), Known: true}
+func builtin(name, rights string, passwords ...string) User {
+	return User{Name: name, Rules: append(append([]string{"on"}, hashes(passwords)...), strings.Fields("resetchannels "+rights)...), Builtin: true}
 }
 
 // endpointRights returns rights for the commands that the write endpoint sends on behalf of its clients: it waits for
@@ -152,8 +152,8 @@ func (l *list) index(name string) int {
 	return slices.IndexFunc(l.users, func(u User) bool { return u.Name == name })
 }
 
-// complete gives the default user the release's passwords, unless it has one of its own.
-func (l *list) complete(hashes []string) {
+// completeDefault gives the default user the release's passwords, unless it has one of its own.
+func (l *list) completeDefault(hashes []string) {
 	var passwords []string
 	for _, hash := range hashes {
 		passwords = append(passwords, "#"+hash)
@@ -161,7 +161,7 @@ func (l *list) complete(hashes []string) {
 	at := l.index(Default)
 	if at < 0 {
 		rules := append(append([]string{"on"}, passwords...), "~*", "&*", "+@all")
-		l.users = append(l.users, User{Name: Default, Rules: rules, Known: true})
+		l.users = append(l.users, User{Name: Default, Rules: rules, Builtin: true})
 		return
 	}
 	u := &l.users[at]
@@ -170,8 +170,8 @@ func (l *list) complete(hashes []string) {
 	}
 }
 
-// certify adds a password to all users that certificates can name, so that the write endpoint can log in as them.
-func (l *list) certify(s settings.Settings) {
+// addCertificatePasswords adds a password to all users that certificates can name, so that the write endpoint can log in as them.
+func (l *list) addCertificatePasswords(s settings.Settings) {
 	for i := range l.users {
 		u := &l.users[i]
 		if u.Name[0] == '_' || !u.on() {

@@ -1,7 +1,7 @@
 //go:build linux
 
 // Package agent runs a pod. Package controller makes the decisions, and package server runs the pod's server. The agent
-// connects them to the outside: it hands events to the controller, one at a time, and its workers carry out the
+// connects them to the outside: it passes events to the controller, one at a time, and its workers carry out the
 // controller's orders:
 //
 //	messages.go      sends messages to other pods, and answers theirs
@@ -51,21 +51,21 @@ type Agent struct {
 	notMaster  chan struct{} // the write endpoint reached a server that is not master
 	ended      chan struct{} // closed when Run has ended
 
-	server      *server.Server
-	sender      *peer.Sender
-	discovery   *peer.Discovery
-	directory   peer.Directory
-	records     *records
-	endpoint    *endpoint.Endpoint // the write endpoint; nil if there is none
-	sentinel    *sentinel.Server   // tells clients where the master is; nil unless this is a Sentinel's pod
-	stopSurveys context.CancelFunc // of the external master
-	clientsGone atomic.Bool        // this pod is shutting down, and its clients use other pods
-	promoting   sync.Mutex         // held while the operator's promote command runs
-	shards      shards             // the other shards of the release
-	shared      shared             // scripts and settings of clients
+	server        *server.Server
+	sender        *peer.Sender
+	discovery     *peer.Discovery
+	directory     peer.Directory
+	records       *records
+	endpoint      *endpoint.Endpoint // the write endpoint; nil if there is none
+	sentinel      *sentinel.Server   // tells clients where the master is; nil unless this is a Sentinel's pod
+	cancelSurveys context.CancelFunc // of the external master
+	clientsGone   atomic.Bool        // this pod is shutting down, and its clients use other pods
+	promoting     sync.Mutex         // held while the operator's promote command runs
+	shards        shards             // the other shards of the release
+	shared        shared             // scripts and settings of clients
 }
 
-// report hands an event to the controller.
+// report passes an event to the controller.
 func (a *Agent) report(event any) {
 	select {
 	case a.events <- event:
@@ -103,7 +103,7 @@ func (a *Agent) Run(stopping context.Context) int {
 	return a.loop(stopping.Done())
 }
 
-// loop hands all events to the controller until the pod has nothing left to do.
+// loop passes all events to the controller until the pod has nothing left to do.
 func (a *Agent) loop(stop <-chan struct{}) (code int) {
 	defer close(a.ended)
 	timer, due := time.NewTimer(time.Hour), time.Duration(0)
@@ -136,10 +136,10 @@ func (a *Agent) loop(stop <-chan struct{}) (code int) {
 	}
 }
 
-// observe reports a status. It reads a file, which the controller must not.
-func (a *Agent) observe(l *server.Status) {
-	o := controller.Observed{Status: l}
-	if l.Info != nil {
+// observe reports a status of the server. It also reads a file, which the controller must not do.
+func (a *Agent) observe(observed *server.Status) {
+	o := controller.Observed{Status: observed}
+	if observed.Info != nil {
 		o.DataLocation = dataLocation(a.settings)
 	}
 	a.report(o)

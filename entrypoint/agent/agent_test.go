@@ -56,7 +56,7 @@ func release(t *testing.T, n int, change func(*settings.Settings)) []*pod {
 	for i := range n {
 		name := fmt.Sprintf("v-%d", i)
 		s := settings.Settings{
-			PodName: name, PodIP: ips[i], Role: settings.Master, Master: "v-0.v", GracePeriod: 10 * time.Second,
+			PodName: name, PodIP: ips[i], Role: settings.Master, Home: "v-0.v", GracePeriod: 10 * time.Second,
 			Server:      settings.Server{Port: 6379, RunDir: filepath.Join(dir, name, "run")},
 			Peers:       settings.Peers{ControlPort: 9122, File: filepath.Join(dir, "peers"), Services: []string{"v"}, HostsFile: filepath.Join(dir, "hosts")},
 			Data:        settings.Data{Dir: filepath.Join(dir, name, "data"), Persistence: settings.None},
@@ -65,7 +65,7 @@ func release(t *testing.T, n int, change func(*settings.Settings)) []*pod {
 			Proxy:       settings.Proxy{Address: ips[i] + ":6380", HoldTimeout: time.Second},
 		}
 		if n == 1 {
-			s.Master, s.Proxy.Address = "", ""
+			s.Home, s.Proxy.Address = "", ""
 		}
 		if change != nil {
 			change(&s)
@@ -256,7 +256,7 @@ func TestHungServer(t *testing.T) {
 func TestBrokenDisk(t *testing.T) {
 	pods := release(t, 3, func(s *settings.Settings) { s.Election.Failover = true })
 	master := settled(t, pods)
-	state := filepath.Join(master.settings.Data.Dir, data.StateFile)
+	state := filepath.Join(master.settings.Data.Dir, data.MetadataFile)
 	require.NoError(t, os.Remove(state))
 	require.NoError(t, os.Symlink("/proc/self/mem", state)) // no memory is at its beginning: EIO, as on a broken disk
 	_, err := tell(controller.Address(master.settings), "SET", "a", "1")

@@ -15,8 +15,8 @@ import (
 	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
 )
 
-// backedUp answers a backup job with the state of this pod, and records what the job reports.
-func (a *Agent) backedUp(r backup.Record) backup.Pod {
+// answerBackup answers a backup job with the state of this pod, and records what the job reports.
+func (a *Agent) answerBackup(r backup.Record) backup.Pod {
 	s := a.snapshot()
 	if known := s.Backups.Join(r); known != s.Backups {
 		a.save(backupFile, known, data.Cached)

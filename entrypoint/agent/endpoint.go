@@ -29,7 +29,7 @@ func (a *Agent) Listen(ctx context.Context) error {
 		return a.listenAsSentinel(ctx)
 	}
 	s := a.settings
-	if !s.Moves() {
+	if !s.HasEndpoint() {
 		return nil
 	}
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", s.Proxy.Address)
@@ -40,7 +40,7 @@ func (a *Agent) Listen(ctx context.Context) error {
 		Listener: listener.(*net.TCPListener), Threads: min(runtime.GOMAXPROCS(0)/processorsPerThread, maxThreads), HoldTimeout: s.Proxy.HoldTimeout,
 		MaxConnections: s.Proxy.MaxConnections, MaxPending: s.Proxy.MaxPending, MaxStaleness: s.Proxy.MaxStaleness,
 		Login: func() (user string, passwords []string) { return acl.Replication, s.PasswordsOf(acl.Replication) }, Log: a.log,
-		Password: s.Password.Text, Guests: a.server.Guests, OnScript: a.learnScript,
+		Password: s.Password.Latest, Guests: a.server.Guests, OnScript: a.addScript,
 		OnSetting: func(name, value string) {
 			if a.server.LearnSetting(name, value) {
 				a.pushShared()

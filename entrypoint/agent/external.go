@@ -18,13 +18,13 @@ func (a *Agent) watchExternal(ctx context.Context) {
 	if a.settings.External.Address == "" || !a.snapshot().Copies {
 		return
 	}
-	ctx, a.stopSurveys = context.WithCancel(ctx)
+	ctx, a.cancelSurveys = context.WithCancel(ctx)
 	go migrate.At(a.settings).Watch(ctx, func(s migrate.Survey) { a.report(s) })
 }
 
 func (w workers) StopSurveys() {
-	if w.agent.stopSurveys != nil {
-		w.agent.stopSurveys()
+	if w.agent.cancelSurveys != nil {
+		w.agent.cancelSurveys()
 	}
 }
 
@@ -61,9 +61,9 @@ func (a *Agent) cutOver(o migrate.Order) error {
 	defer a.promoting.Unlock()
 	s := a.settings
 	c := migrate.Cutover{
-		Own:     a.server.Login(),
+		Login:   a.server.Login(),
 		Release: a.release, Persistence: s.Data.Persistence, Replicas: !s.Standalone(), Log: a.log,
-		Writable: a.writable, Commit: a.commit,
+		Writable: a.checkDisk, Commit: a.commit,
 	}
 	if s.External.Address != "" {
 		c.Source = migrate.At(a.settings)
@@ -74,8 +74,8 @@ func (a *Agent) cutOver(o migrate.Order) error {
 	return err
 }
 
-// writable checks that the disk works: it waits until the record of mastership is saved again.
-func (a *Agent) writable(ctx context.Context) error {
+// checkDisk checks that the disk works: it waits until the record of mastership is saved again.
+func (a *Agent) checkDisk(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, writableFor)
 	defer cancel()
 	f := controller.Flush{Done: make(chan struct{})}

@@ -25,7 +25,7 @@ func (a *Agent) answer(request controller.Envelope) any {
 	case request.Unreplicated != nil:
 		return a.mergeShared(*request.Unreplicated)
 	case request.Backup != nil:
-		return a.backedUp(*request.Backup)
+		return a.answerBackup(*request.Backup)
 	}
 	voter := a.voterFor(request.Shard)
 	if voter == nil {

@@ -21,7 +21,7 @@ import (
 
 // New makes an agent. The server's own log goes to output.
 func New(s settings.Settings, binary string, release engine.Release, children *process.Children, log *slog.Logger, output io.Writer) *Agent {
-	key := peer.NewKey(s.ClusterID, s.Key.Texts)
+	key := peer.NewKey(s.ClusterID, s.Key.Values)
 	a := &Agent{
 		settings: s, release: release, children: children, log: log, key: key, sender: peer.NewSender(peer.NewClient(key, s.Peers.ControlPort)),
 		events: make(chan any, 64), notMaster: make(chan struct{}, 1), ended: make(chan struct{}),
@@ -41,16 +41,16 @@ func New(s settings.Settings, binary string, release engine.Release, children *p
 	start.Record = a.records.load()
 	dir, err := data.Open(s.Data.Dir, s.Data.Persistence, start.Record.Process)
 	if err != nil {
-		log.Warn("nothing is known of the data on disk", "error", err)
+		log.Warn("can't read the metadata of the data on disk", "error", err)
 	}
 	start.Last = dir.Last
 	if !a.witness() {
 		a.load(restoreFile, &start.Chosen)
-		a.recallPasswords()
-		a.recallSettings()
+		a.loadPasswords()
+		a.loadSettings()
 	}
 	a.server = server.New(server.Options{
-		Settings: s, Binary: binary, Release: release, Children: children, Dir: dir, Shared: &a.shared.State, Log: log, Output: output, Report: a.observe,
+		Settings: s, Binary: binary, Release: release, Children: children, Dir: dir, Shared: &a.shared.Store, Log: log, Output: output, Report: a.observe,
 	})
 	a.controller = controller.New(controller.Options{Settings: s, Release: release, Log: log, Server: a.server, Workers: workers{a}}, start, clock.Now())
 	return a

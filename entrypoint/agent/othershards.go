@@ -30,41 +30,41 @@ const (
 	maxPollPause = time.Second
 )
 
-func (c *shardPoller) run(ctx context.Context) {
-	c.lastIPs = map[string]string{}
-	patience := minPollPause
+func (p *shardPoller) run(ctx context.Context) {
+	p.lastIPs = map[string]string{}
+	pause := minPollPause
 	// Begin with a random pod, so that not all ask the same one.
-	for n := rand.IntN(len(c.shard.Hosts)); ctx.Err() == nil; n++ {
-		host := c.shard.Hosts[n%len(c.shard.Hosts)]
+	for n := rand.IntN(len(p.shard.Hosts)); ctx.Err() == nil; n++ {
+		host := p.shard.Hosts[n%len(p.shard.Hosts)]
 		answered := false
-		for _, ip := range c.addresses(ctx, host) {
-			answered = c.poll(ctx, ip) || answered
+		for _, ip := range p.addresses(ctx, host) {
+			answered = p.poll(ctx, ip) || answered
 		}
-		if patience = min(2*patience, maxPollPause); answered {
-			patience = minPollPause
+		if pause = min(2*pause, maxPollPause); answered {
+			pause = minPollPause
 		}
-		_ = clock.Sleep(ctx, patience)
+		_ = clock.Sleep(ctx, pause)
 	}
 }
 
-func (c *shardPoller) addresses(ctx context.Context, host string) []string {
-	if ip := c.lastIPs[peer.PodOf(host)]; ip != "" {
-		delete(c.lastIPs, peer.PodOf(host)) // if it is wrong, DNS is asked next time
+func (p *shardPoller) addresses(ctx context.Context, host string) []string {
+	if ip := p.lastIPs[peer.PodOf(host)]; ip != "" {
+		delete(p.lastIPs, peer.PodOf(host)) // if it is wrong, DNS is asked next time
 		return []string{ip}
 	}
-	return c.directory.Lookup(ctx, host).Addresses
+	return p.directory.Lookup(ctx, host).Addresses
 }
 
 // poll queries the pod at an address until it fails to answer, and reports whether it ever answered.
-func (c *shardPoller) poll(ctx context.Context, ip string) (answered bool) {
-	if !c.sender.Reaches(ctx, ip) {
+func (p *shardPoller) poll(ctx context.Context, ip string) (answered bool) {
+	if !p.sender.Reaches(ctx, ip) {
 		return false // unreachable pods must not use up the slots of shards.opening
 	}
-	c.shards.opening <- struct{}{}
+	p.shards.opening <- struct{}{}
 	opening, cancel := context.WithTimeout(ctx, peer.OpenTimeout)
-	session, err := c.sender.Open(opening, ip)
+	session, err := p.sender.Open(opening, ip)
 	cancel()
-	<-c.shards.opening
+	<-p.shards.opening
 	if err != nil {
 		return false
 	}
@@ -73,18 +73,18 @@ func (c *shardPoller) poll(ctx context.Context, ip string) (answered bool) {
 		asking, cancel := context.WithTimeout(ctx, peer.AnswerTimeout+controller.MaxQueryWait)
 		began := clock.Now()
 		var answer controller.Envelope
-		err := session.Ask(asking, controller.Envelope{Shard: c.shard.Name, Query: &controller.ShardQuery{Term: last}}, &answer)
+		err := session.Ask(asking, controller.Envelope{Shard: p.shard.Name, Query: &controller.ShardQuery{Term: last}}, &answer)
 		cancel()
 		if err != nil || answer.Report == nil {
 			return answered
 		}
 		answered = true
-		c.answered.Store(int64(clock.Now()))
+		p.answered.Store(int64(clock.Now()))
 		last = answer.Report.Term
 		for _, node := range answer.Report.Nodes {
-			c.lastIPs[node.Pod] = node.IP
+			p.lastIPs[node.Pod] = node.IP
 		}
-		c.report(controller.ShardReported{Shard: c.shard.Name, Report: *answer.Report, At: began + answer.Report.Waited})
+		p.report(controller.ShardReported{Shard: p.shard.Name, Report: *answer.Report, At: began + answer.Report.Waited})
 	}
 	return answered
 }

@@ -20,8 +20,8 @@ const (
 	freshFor = 5 * time.Second
 	// hangFor is how long a server may hang while the pod is live.
 	hangFor = 3 * time.Second
-	// holdFor is how long a failover may take before the pod reports that it waits for a master.
-	holdFor = 5 * time.Second
+	// waitingAfter is how long a failover may take before the pod reports that it waits for a master.
+	waitingAfter = 5 * time.Second
 	// startFor is how long a server may take until it listens.
 	startFor = 75 * time.Second
 )
@@ -38,14 +38,14 @@ func (a *Agent) Started() error {
 // CPU. It never fails for a lack of peers, of data, or of a master.
 func (a *Agent) Live() error {
 	s := a.snapshot()
-	l := s.Observed
-	silent := clock.Now() - l.Answered
+	observed := s.Observed
+	silent := clock.Now() - observed.Answered
 	switch {
-	case l.Process == 0 || s.Frozen:
+	case observed.Process == 0 || s.Frozen:
 		return nil
-	case l.State == mastership.Hung && silent > hangFor:
+	case observed.State == mastership.Hung && silent > hangFor:
 		return fmt.Errorf("the server has hung for %s", silent.Round(time.Second))
-	case l.Info == nil && silent > startFor:
+	case observed.Info == nil && silent > startFor:
 		return fmt.Errorf("the server has not answered since its start %s ago", silent.Round(time.Second))
 	}
 	return nil
@@ -55,8 +55,8 @@ func (a *Agent) Live() error {
 func (a *Agent) Ready() error { return a.ready(a.snapshot()) }
 
 func (a *Agent) ready(s *controller.Snapshot) error {
-	l := s.Observed
-	leads := s.Leader == a.settings.PodName && l.Master()
+	observed := s.Observed
+	leads := s.Leader == a.settings.PodName && observed.Master()
 	switch {
 	case a.clientsGone.Load():
 		return errors.New("leaving: clients use other pods")
@@ -67,25 +67,25 @@ func (a *Agent) ready(s *controller.Snapshot) error {
 		return nil
 	case s.Leaving:
 		return errors.New("leaving: clients use the master's pod, which is leaving too")
-	case l.Damaged:
+	case observed.Damaged:
 		return errors.New(s.Reason)
-	case l.Process == 0 || l.Info == nil:
+	case observed.Process == 0 || observed.Info == nil:
 		return errors.New("the server has not started yet")
-	case l.Loading():
+	case observed.Loading():
 		return errors.New("loading")
-	case a.settings.Sharded() && !l.Joined:
+	case a.settings.Sharded() && !observed.Joined:
 		return errors.New("the server has not joined the others yet")
-	case clock.Now()-l.Answered > freshFor:
-		return fmt.Errorf("the server last answered %s ago", (clock.Now() - l.Answered).Round(time.Second))
-	case leads, s.State == mastership.StateFollowing && l.Linked():
+	case clock.Now()-observed.Answered > freshFor:
+		return fmt.Errorf("the server last answered %s ago", (clock.Now() - observed.Answered).Round(time.Second))
+	case leads, s.State == mastership.StateFollowing && observed.Linked():
 		return nil
 	case s.State == mastership.StateFollowing:
 		return errors.New(s.Reason)
-	case !a.settings.Moves() && a.settings.Role == settings.Master:
+	case !a.settings.HasEndpoint() && a.settings.Role == settings.Master:
 		return fmt.Errorf("not master yet: %s", s.Reason)
-	case l.Syncing():
+	case observed.Syncing():
 		return errors.New(cmp.Or(s.Reason, "full sync"))
-	case s.Behind.Process != l.Process:
+	case s.Behind.Process != observed.Process:
 		return fmt.Errorf("it has never been in sync with a master: %s", s.Reason)
 	case s.Leader != "" && s.Behind.Since > 0 && clock.Now()-s.Behind.Since > a.settings.Replication.MaxLag:
 		return fmt.Errorf("%s behind %s", (clock.Now() - s.Behind.Since).Round(time.Second), s.Leader)
@@ -99,7 +99,7 @@ func (a *Agent) Metrics() metrics.Pod {
 	p := metrics.Pod{
 		Info: s.Observed.Info, Engine: a.release.Engine, Release: a.release.Version(), Role: controller.RoleOf(s.Observed),
 		Up: s.Observed.Process != 0 && clock.Now()-s.Observed.Answered <= freshFor, Ready: a.ready(s) == nil,
-		Waiting: s.NoMasterSince > 0 && clock.Now()-s.NoMasterSince >= min(holdFor, a.settings.Election.BootstrapWait), Fenced: s.State == mastership.StateFenced, Leaving: s.Leaving, Term: s.Promised.Number,
+		Waiting: s.NoMasterSince > 0 && clock.Now()-s.NoMasterSince >= min(waitingAfter, a.settings.Election.BootstrapWait), Fenced: s.State == mastership.StateFenced, Leaving: s.Leaving, Term: s.Promised.Number,
 		Restarts: s.Counters.Restarts, Handovers: s.Counters.Handovers, Diverged: s.Observed.Diverged, FailedSyncs: s.Observed.FailedSyncs,
 		Lost:   s.Loss.Until,
 		Copies: 1 + len(s.Peers), MaxLag: a.settings.Replication.MaxLag, Names: s.Names, OldLogins: a.oldLogins(s), Slots: s.Slots,

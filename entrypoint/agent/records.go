@@ -31,8 +31,8 @@ type numbered struct {
 	number int
 }
 
-// owned is the content of the file. A volume may come from another release, whose pods this one must not wait for.
-type owned struct {
+// recordOfPod is the content of the file. A volume may come from another release, whose pods this one must not wait for.
+type recordOfPod struct {
 	mastership.Record
 	Pod string `json:"pod"`
 }
@@ -44,7 +44,7 @@ func newRecords(path, pod string, log *slog.Logger, report func(any)) *records {
 // load returns the record of the previous process. An unreadable record is treated as missing: the pod is then
 // another member.
 func (r *records) load() mastership.Record {
-	var found owned
+	var found recordOfPod
 	err := r.file.Load(&found)
 	if err == nil && found.Pod != r.pod && found.Pod != "" {
 		err = errors.New("it belongs to " + found.Pod)
@@ -73,7 +73,7 @@ const retrySave = time.Second
 func (r *records) run() {
 	for n := range r.next {
 		for {
-			err := r.file.Save(owned{n.Record, r.pod}, data.Durable)
+			err := r.file.Save(recordOfPod{n.Record, r.pod}, data.Durable)
 			if err == nil {
 				break
 			}

@@ -17,7 +17,7 @@ import (
 
 // everySecond reloads the password, the key, the users and the certificate.
 func (a *Agent) everySecond(ctx context.Context) {
-	var problem, unread string
+	var problem, lastError string
 	var known settings.Validities
 	for {
 		select {
@@ -28,17 +28,17 @@ func (a *Agent) everySecond(ctx context.Context) {
 		}
 		changed, err := a.settings.Password.Reload()
 		if changed {
-			a.log.Info("the release has another password", "overlap", a.settings.Password.Overlap())
+			a.log.Info("the password has changed", "overlap", a.settings.Password.Overlap())
 		}
 		if changed, _ := a.settings.Key.Reload(); changed {
-			a.log.Info("the release has another key")
+			a.log.Info("the release's key has changed")
 			a.report(controller.Renewed{})
 		}
-		before := unread
-		if unread = fmt.Sprint(err); err != nil && unread != before {
+		before := lastError
+		if lastError = fmt.Sprint(err); err != nil && lastError != before {
 			a.log.Warn("the password can't be read any more: the latest stays valid, but no pod can start", "error", err)
 		}
-		known = a.rememberPasswords(known)
+		known = a.savePasswords(known)
 		a.server.ReloadUsers()
 		_ = a.server.ReloadConfiguration() // after an error it stays as it is
 		if a.sentinel != nil {
@@ -51,19 +51,19 @@ func (a *Agent) everySecond(ctx context.Context) {
 	}
 }
 
-// recallPasswords reads which passwords were valid when the pod stopped. So clients can use the old password for a
+// loadPasswords reads which passwords were valid when the pod stopped. So clients can use the old password for a
 // while, even if it was changed while every pod restarted.
-func (a *Agent) recallPasswords() {
+func (a *Agent) loadPasswords() {
 	if a.settings.Password == nil {
 		return
 	}
 	before := settings.Validities{}
 	a.load(passwordFile, &before)
-	a.settings.Password.Recall(before)
+	a.settings.Password.Restore(before)
 }
 
-// rememberPasswords saves which passwords are valid when that changes.
-func (a *Agent) rememberPasswords(before settings.Validities) settings.Validities {
+// savePasswords saves which passwords are valid when that changes.
+func (a *Agent) savePasswords(before settings.Validities) settings.Validities {
 	known := a.settings.Password.Known()
 	if a.witness() || maps.Equal(known, before) {
 		return known
@@ -81,7 +81,7 @@ func (a *Agent) oldLogins(s *controller.Snapshot) int {
 		}
 	}
 	if a.endpoint != nil && !a.settings.Password.Since().IsZero() {
-		n += a.endpoint.OldLogins(a.settings.Password.Text())
+		n += a.endpoint.OldLogins(a.settings.Password.Latest())
 	}
 	return n
 }

@@ -27,7 +27,7 @@ func (w workers) MoveSlots(move controller.SlotMove) (cancel func()) {
 
 func (a *Agent) move(ctx context.Context, move controller.SlotMove) error {
 	login := a.server.Login()
-	login.Username, login.Password, login.Timeout = acl.Shard, a.settings.Login(acl.Shard), moveAnswer
+	login.Username, login.Password, login.Timeout = acl.Shard, a.settings.PasswordOf(acl.Shard), moveAnswer
 	open := func(ctx context.Context) (*resp.Conn, error) { return resp.Dial(ctx, login) }
 	own, err := open(ctx)
 	if err != nil {
@@ -44,14 +44,14 @@ func (a *Agent) move(ctx context.Context, move controller.SlotMove) error {
 		Open: open, Atomic: a.release.MovesSlots(), AtOnce: move.AtOnce, Username: acl.Shard, Password: login.Password,
 		Dial: func(ctx context.Context, to cluster.Node) (*resp.Conn, error) {
 			address := net.JoinHostPort(to.IP, strconv.Itoa(to.Port))
-			return resp.Dial(ctx, resp.Options{Addr: address, TLS: a.settings.Encryption(address), Username: acl.Shard, Password: login.Password, Timeout: moveAnswer})
+			return resp.Dial(ctx, resp.Options{Addr: address, TLS: a.settings.TLSTo(address), Username: acl.Shard, Password: login.Password, Timeout: moveAnswer})
 		},
 	}.Move(ctx, move.Move)
 }
 
 // shrink handles an order from the shrink command, and returns the pod's state, or nil if the pod has stopped.
 func (a *Agent) shrink(o cluster.Order) any {
-	e := controller.ShrinkOrder{Order: o, Memory: server.MemoryLimit(server.ControlGroup), Answer: make(chan cluster.State, 1)}
+	e := controller.ShrinkOrder{Order: o, Memory: server.MemoryLimit(server.ControlGroup), Answer: make(chan cluster.ShrinkStatus, 1)}
 	a.report(e)
 	select {
 	case state := <-e.Answer:

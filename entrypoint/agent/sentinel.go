@@ -70,9 +70,9 @@ func (a *Agent) SentinelStatus() metrics.Sentinel {
 }
 
 const (
-	// failoverFor is how long that may take to be answered.
+	// failoverFor is how long the master may take to answer a failover request.
 	failoverFor = 3 * time.Second
-	// readyFor is how long a failover waits for a replica that can take over. Clients wait for few seconds.
+	// readyFor is how long a failover waits for a replica that can take over. Clients only wait a few seconds.
 	readyFor = time.Second
 )
 

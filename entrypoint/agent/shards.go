@@ -62,18 +62,18 @@ func (s *shards) update(ending context.Context, a *Agent, all []peer.Shard) {
 		}
 		if shard.Name != a.settings.Shard && s.pollers[shard.Name] == nil {
 			ctx, cancel := context.WithCancel(ending)
-			c := &shardPoller{Agent: a, shard: shard, cancel: cancel}
-			c.answered.Store(int64(clock.Now()))
-			s.pollers[shard.Name] = c
-			go c.run(ctx)
+			p := &shardPoller{Agent: a, shard: shard, cancel: cancel}
+			p.answered.Store(int64(clock.Now()))
+			s.pollers[shard.Name] = p
+			go p.run(ctx)
 		}
 	}
-	for name, c := range s.pollers {
+	for name, p := range s.pollers {
 		listed := slices.ContainsFunc(all, func(shard peer.Shard) bool { return shard.Name == name })
-		if listed || clock.Now()-time.Duration(c.answered.Load()) < controller.ShardGoneAfter {
+		if listed || clock.Now()-time.Duration(p.answered.Load()) < controller.ShardGoneAfter {
 			continue
 		}
-		c.cancel()
+		p.cancel()
 		delete(s.pollers, name)
 		if has := s.vote(name); has != nil {
 			has.withdraw()
@@ -94,7 +94,7 @@ func (s *shards) vote(shard string) *vote {
 // wait for it.
 func (s *shards) addWitness(a *Agent, shard peer.Shard) {
 	set := a.settings
-	set.Role, set.Shard, set.Master = settings.Sentinel, shard.Name, shard.Hosts[0]
+	set.Role, set.Shard, set.Home = settings.Sentinel, shard.Name, shard.Hosts[0]
 	witness := NewWitness(set, a.log.With("shard", shard.Name))
 	witness.sender = a.sender
 	ctx, withdraw := context.WithCancel(s.voting)

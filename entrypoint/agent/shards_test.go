@@ -25,7 +25,7 @@ func TestWitnessesLeaveNothingBehind(t *testing.T) {
 	before := runtime.NumGoroutine()
 	for range 3 {
 		w := NewWitness(settings.Settings{
-			Role: settings.Sentinel, PodName: "w-0", Master: "v-0", GracePeriod: time.Second,
+			Role: settings.Sentinel, PodName: "w-0", Home: "v-0", GracePeriod: time.Second,
 			Data:   settings.Data{Dir: dir},
 			Server: settings.Server{RunDir: dir},
 			Peers:  settings.Peers{File: peers, HostsFile: os.DevNull},

@@ -106,22 +106,22 @@ type External struct {
 // Status returns the status as of the last snapshot.
 func (a *Agent) Status() Status {
 	s := a.snapshot()
-	l, i := s.Observed, s.Observed.Info
+	observed, i := s.Observed, s.Observed.Info
 	status := Status{
-		Pod: a.settings.PodName, Role: controller.RoleOf(l), State: s.State, Reason: s.Reason, Elsewhere: s.Elsewhere, Leaving: s.Leaving,
+		Pod: a.settings.PodName, Role: controller.RoleOf(observed), State: s.State, Reason: s.Reason, Elsewhere: s.Elsewhere, Leaving: s.Leaving,
 		Term: s.Promised.Number, Leader: s.Leader, Members: s.Members, Peers: s.Peers, Loss: s.Loss, Slots: s.Slots,
 		Address: controller.Address(a.settings), Engine: a.release.Engine, Release: a.release.Version(),
 		Data: Data{
 			Keys: i.Keys(), HasData: i.HasData(), Persistence: a.settings.Data.Persistence, Volume: a.settings.Data.Volume,
-			Loading: l.Loading(), DiskFails: l.UnwritableSince > 0, Damaged: l.Damaged,
+			Loading: observed.Loading(), DiskFails: observed.UnwritableSince > 0, Damaged: observed.Damaged,
 		},
 		Replication: Replication{
 			Replid: i["master_replid"], Offset: i.Int("master_repl_offset"), Replid2: i["master_replid2"], SecondOffset: i.Int("second_repl_offset"),
-			LinkUp: l.Linked(), Syncing: l.Syncing(), InSync: s.InSync,
+			LinkUp: observed.Linked(), Syncing: observed.Syncing(), InSync: s.InSync,
 		},
 		Memory:        Memory{Used: i.Int("used_memory"), Max: i.Int("maxmemory"), Evicts: i["maxmemory_policy"] != "noeviction"},
 		Clients:       Clients{Connected: i.Int("connected_clients"), Max: i.Int("maxclients"), Operations: i.Int("instantaneous_ops_per_sec")},
-		Configuration: Configuration{Pending: l.ConfigProblems, Users: l.UserProblems, Changed: l.ClientSettings},
+		Configuration: Configuration{Pending: observed.ConfigProblems, Users: observed.UserProblems, Changed: observed.ClientSettings},
 	}
 	if err := a.ready(s); err != nil {
 		status.Unready = err.Error()
@@ -137,7 +137,7 @@ func (a *Agent) Status() Status {
 	case !s.Copies:
 		status.Origin = s.Source
 	case s.State == mastership.StateFollowing:
-		status.External = &External{Address: s.Source, LinkUp: l.Linked(), Lag: s.Lag(), Problem: s.Survey.Problem(a.release)}
+		status.External = &External{Address: s.Source, LinkUp: observed.Linked(), Lag: s.Lag(), Problem: s.Survey.Problem(a.release)}
 	default:
 		status.External = &External{Address: cmp.Or(s.Source, a.settings.External.Address)}
 	}

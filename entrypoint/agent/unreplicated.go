@@ -4,6 +4,7 @@ package agent
 
 import (
 	"context"
+	"errors"
 	"maps"
 	"sync/atomic"
 	"time"
@@ -11,13 +12,12 @@ import (
 	"github.com/helm-valkey/helm-valkey/entrypoint/clock"
 	"github.com/helm-valkey/helm-valkey/entrypoint/controller"
 	"github.com/helm-valkey/helm-valkey/entrypoint/data"
-	"github.com/helm-valkey/helm-valkey/entrypoint/peer"
 	"github.com/helm-valkey/helm-valkey/entrypoint/unreplicated"
 )
 
 // shared holds scripts and settings of clients, which replication does not carry. The pods synchronize it.
 type shared struct {
-	unreplicated.State
+	unreplicated.Store
 	changed chan struct{} // there is something that other pods may not have yet
 	pods    atomic.Pointer[[]string]
 	synced  atomic.Bool // one exchange has succeeded since this pod started
@@ -25,10 +25,10 @@ type shared struct {
 }
 
 const (
-	// shareEvery is the time between two exchanges with another pod. They only matter if one before has failed.
+	// shareEvery is the time between two exchanges with another pod. They only matter after an exchange has failed.
 	shareEvery = 10 * time.Second
-	// askEvery is the same for a pod that has just started: it may soon be master. Older releases don't answer, so it gives up
-	// after askFor.
+	// askEvery is the same for a pod that has just started: it may soon be master. If no pod answers, it gives up after
+	// askFor.
 	askEvery = 50 * time.Millisecond
 	askFor   = 10 * time.Second
 	// batchFor is how long changes are collected before they are sent: applications often load many scripts at once.
@@ -37,16 +37,16 @@ const (
 	exchangeFor = 2 * time.Second
 )
 
-// recallSettings reads what was set before this pod was restarted.
-func (a *Agent) recallSettings() {
+// loadSettings reads the settings that clients made before this pod was restarted.
+func (a *Agent) loadSettings() {
 	a.shared.changed = make(chan struct{}, 1)
 	settings := unreplicated.Settings{}
 	a.load(settingsFile, &settings)
 	a.shared.Set(settings)
 }
 
-// learnScript keeps a script that the write endpoint has seen.
-func (a *Agent) learnScript(script []byte) {
+// addScript keeps a script that the write endpoint has seen.
+func (a *Agent) addScript(script []byte) {
 	switch {
 	case a.shared.AddScript(string(script)):
 		a.pushShared()
@@ -109,11 +109,11 @@ func (a *Agent) exchange(ip string) error {
 		return err
 	}
 	defer session.Close()
-	changed, err := a.shared.Exchange(func(l unreplicated.Message) (unreplicated.Message, error) {
+	changed, err := a.shared.Exchange(func(m unreplicated.Message) (unreplicated.Message, error) {
 		var answer controller.Envelope
-		err := session.Ask(ctx, controller.Envelope{Unreplicated: &l}, &answer)
+		err := session.Ask(ctx, controller.Envelope{Unreplicated: &m}, &answer)
 		if err == nil && answer.Unreplicated == nil {
-			err = peer.ErrForeign // an older release
+			err = errors.New("the answer has no scripts and settings")
 		}
 		if err != nil {
 			return unreplicated.Message{}, err
@@ -130,8 +130,8 @@ func (a *Agent) exchange(ip string) error {
 }
 
 // mergeShared stores what another pod sent, and answers with what that pod lacks.
-func (a *Agent) mergeShared(l unreplicated.Message) controller.Envelope {
-	answer, changed := a.shared.Answer(l)
+func (a *Agent) mergeShared(m unreplicated.Message) controller.Envelope {
+	answer, changed := a.shared.Answer(m)
 	if changed {
 		a.server.Wake()
 	}

@@ -24,10 +24,10 @@ type workers struct{ agent *Agent }
 func (w workers) HandOver(address string, term mastership.Term) {
 	s := w.agent.settings
 	from := w.agent.server.Login()
-	to := resp.Options{Addr: address, TLS: s.Encryption(address), Username: acl.Replication, Password: s.Login(acl.Replication)}
-	paused := func() { w.agent.server.SetPausedUntil(clock.Now() + handover.HeldFor) }
+	to := resp.Options{Addr: address, TLS: s.TLSTo(address), Username: acl.Replication, Password: s.PasswordOf(acl.Replication)}
+	paused := func() { w.agent.server.SetPausedUntil(clock.Now() + handover.MaxPause) }
 	go func() {
-		ctx, cancel := context.WithTimeout(context.Background(), handover.HeldFor)
+		ctx, cancel := context.WithTimeout(context.Background(), handover.MaxPause)
 		defer cancel()
 		began := time.Now()
 		err := handover.Run(ctx, from, to, paused)

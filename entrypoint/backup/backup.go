@@ -1,4 +1,4 @@
-// Package backup is what process 1 and the jobs tell each other about backups.
+// Package backup has the messages about backups between process 1 and the jobs.
 package backup
 
 import (

@@ -37,11 +37,11 @@ type Store struct {
 	refused *pair                  // by the pod's server, so it is never used
 	refusal error                  // why
 	others  map[Reported]time.Time // when other pods last reported them
-	state   state
+	derived derived
 }
 
-// state is replaced when what it is made of changes.
-type state struct {
+// derived is computed from the certificates, and replaced when one of them changes.
+type derived struct {
 	bundle  *Bundle
 	trusted *x509.CertPool // the same CAs as in the bundle
 	clients []byte         // the CAs of clients
@@ -61,13 +61,13 @@ func Open(files Files) (*Store, error) {
 		return nil, err
 	}
 	s := &Store{files: files, used: p, latest: p, others: map[Reported]time.Time{}}
-	s.server = &tls.Config{GetConfigForClient: func(*tls.ClientHelloInfo) (*tls.Config, error) { return s.now().server, nil }}
+	s.server = &tls.Config{GetConfigForClient: func(*tls.ClientHelloInfo) (*tls.Config, error) { return s.current().server, nil }}
 	s.client = s.config(s.checkPod)
-	s.renew()
+	s.derive()
 	return s, nil
 }
 
-// A new certificate is announced to the other pods for so long before it is used. With a new CA it takes longer, because
+// A new certificate is announced to the other pods for this long before it is used. With a new CA it takes longer, because
 // their servers have to load the CA. A pod that does not know the certificate by then has lost its lease.
 const (
 	announceTime   = 3 * time.Second
@@ -86,7 +86,7 @@ func (s *Store) Reload() {
 		s.latest, s.found = p, time.Now()
 	}
 	maps.DeleteFunc(s.others, func(_ Reported, at time.Time) bool { return time.Since(at) > reportTTL })
-	s.renew()
+	s.derive()
 }
 
 // next returns the certificate that should be used now.
@@ -122,27 +122,27 @@ func (s *Store) Trust(all []Reported) {
 		s.others[r] = time.Now()
 	}
 	if len(s.others) > known {
-		s.renew()
+		s.derive()
 	}
 }
 
-// renew updates the state.
-func (s *Store) renew() {
+// derive updates Store.derived.
+func (s *Store) derive() {
 	own := slices.Concat(s.latest.authorities, s.used.authorities)
 	for _, r := range slices.SortedFunc(maps.Keys(s.others), func(a, b Reported) int { return strings.Compare(a.CA, b.CA) }) {
-		// What is not a certificate is ignored.
+		// Anything but certificates is ignored.
 		more, _ := parse([]byte(r.CA))
 		own = append(own, more...)
 	}
 	all := slices.Concat(s.latest.servers, s.used.servers, own)
 	next := &Bundle{pair: s.next(), ca: encode(all)}
-	if b := s.state.bundle; b == nil || b.pair != next.pair || !bytes.Equal(b.ca, next.ca) {
-		s.state.bundle, s.state.trusted = next, poolOf(all)
+	if b := s.derived.bundle; b == nil || b.pair != next.pair || !bytes.Equal(b.ca, next.ca) {
+		s.derived.bundle, s.derived.trusted = next, poolOf(all)
 	}
 	clients := encode(own)
-	if c := s.state.server; c == nil || c.Certificates[0].Leaf != s.used.Leaf || !bytes.Equal(clients, s.state.clients) {
-		s.state.clients = clients
-		s.state.server = &tls.Config{Certificates: []tls.Certificate{s.used.Certificate}, ClientCAs: poolOf(own), ClientAuth: clientAuth(s.files.Clients)}
+	if c := s.derived.server; c == nil || c.Certificates[0].Leaf != s.used.Leaf || !bytes.Equal(clients, s.derived.clients) {
+		s.derived.clients = clients
+		s.derived.server = &tls.Config{Certificates: []tls.Certificate{s.used.Certificate}, ClientCAs: poolOf(own), ClientAuth: clientAuth(s.files.Clients)}
 	}
 }
 
@@ -165,10 +165,10 @@ func clientAuth(clients string) tls.ClientAuthType {
 	}
 }
 
-func (s *Store) now() state {
+func (s *Store) current() derived {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.state
+	return s.derived
 }
 
 // Server is for listeners. Each client gets the certificate that is used when it connects.
@@ -198,9 +198,9 @@ func (b *Bundle) Write(dir string) error {
 }
 
 // Bundle returns what the pod's server should load. The same pointer means that nothing has changed.
-func (s *Store) Bundle() *Bundle { return s.now().bundle }
+func (s *Store) Bundle() *Bundle { return s.current().bundle }
 
-// Use has the pod use the certificate that its server has loaded, and reports whether that is another one.
+// Use switches the pod to the certificate that its server has loaded, and reports whether it is a new one.
 func (s *Store) Use(b *Bundle) (changed bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -208,16 +208,16 @@ func (s *Store) Use(b *Bundle) (changed bool) {
 	if s.used = b.pair; s.refused == b.pair {
 		s.refused = nil
 	}
-	s.renew()
+	s.derive()
 	return changed
 }
 
-// Refuse has the pod keep its certificate, because its server refuses the next one.
+// Refuse keeps the pod's certificate in use, because its server refuses the next one.
 func (s *Store) Refuse(b *Bundle, why error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.refused, s.refusal = b.pair, why
-	s.renew()
+	s.derive()
 }
 
 // Expires returns when the certificate, or the last valid chain to a root CA, expires.

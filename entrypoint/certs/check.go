@@ -48,20 +48,20 @@ func (s *Store) Outside(names ...string) *tls.Config {
 	})
 }
 
-// config returns the configuration of a client that shows this pod's certificate. Beyond the CA of the server's, it checks
-// what the function says.
+// config returns the configuration of a client that shows this pod's certificate. It verifies the server's certificate against
+// the CAs, and then calls check.
 func (s *Store) config(check func(*x509.Certificate) error) *tls.Config {
 	return &tls.Config{
 		InsecureSkipVerify: true, // VerifyConnection does it
 		VerifyConnection: func(c tls.ConnectionState) error {
-			options := x509.VerifyOptions{Roots: s.now().trusted, Intermediates: poolOf(c.PeerCertificates[1:])}
+			options := x509.VerifyOptions{Roots: s.current().trusted, Intermediates: poolOf(c.PeerCertificates[1:])}
 			if _, err := c.PeerCertificates[0].Verify(options); err != nil {
 				return err
 			}
 			return check(c.PeerCertificates[0])
 		},
 		GetClientCertificate: func(*tls.CertificateRequestInfo) (*tls.Certificate, error) {
-			return &s.now().server.Certificates[0], nil
+			return &s.current().server.Certificates[0], nil
 		},
 	}
 }

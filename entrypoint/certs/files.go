@@ -23,7 +23,7 @@ type Files struct {
 // Whether clients need a certificate.
 const (
 	No       = "no"
-	Optional = "optional" // one that is shown has to be valid
+	Optional = "optional" // if a client sends one, it has to be valid
 	Yes      = "yes"
 )
 
@@ -158,12 +158,12 @@ func parse(text []byte) (all []*x509.Certificate, err error) {
 	return all, nil
 }
 
-// encode is the reverse of parse. It leaves out what is there twice.
+// encode is the reverse of parse. It leaves out duplicates.
 func encode(all []*x509.Certificate) []byte {
 	var text bytes.Buffer
 	for i, c := range all {
 		if !slices.ContainsFunc(all[:i], c.Equal) {
-			// A buffer takes everything.
+			// Writing to a buffer never fails.
 			_ = pem.Encode(&text, &pem.Block{Type: "CERTIFICATE", Bytes: c.Raw})
 		}
 	}

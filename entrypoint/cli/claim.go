@@ -9,7 +9,6 @@ import (
 	"net"
 	"os"
 	"path/filepath"
-	"strings"
 	"sync/atomic"
 	"time"
 
@@ -22,7 +21,7 @@ import (
 	"github.com/helm-valkey/helm-valkey/entrypoint/web"
 )
 
-// claim locks the data directory for this pod. Until then the pod's HTTP port serves what it waits for.
+// claim locks the data directory for this pod. Until then the pod's HTTP port reports what it waits for.
 type claim struct {
 	settings settings.Settings
 	log      *slog.Logger
@@ -45,10 +44,10 @@ func claimData(ctx, stopping context.Context, s settings.Settings, log *slog.Log
 	if err != nil {
 		return c, nil, exit.OK // told to stop
 	}
-	return c, &process.Children{Held: lock}, exit.OK
+	return c, &process.Children{Inherited: lock}, exit.OK
 }
 
-// lock returns the file whose lock keeps others from the data directory, or nil if the file system has no locks. An old
+// lock returns the file that locks the data directory, or nil if the file system has no locks. An old
 // pod of the same name may still have it.
 func (c *claim) lock(stopping context.Context) (lock *os.File, err error) {
 	err = c.retry(stopping, func() error {
@@ -57,7 +56,7 @@ func (c *claim) lock(stopping context.Context) (lock *os.File, err error) {
 		}
 		lock, err = data.Lock(c.settings.Data.Dir, c.settings.PodName+" "+c.settings.PodIP)
 		if err != nil && !errors.Is(err, data.ErrInUse) {
-			c.log.Warn("nothing keeps other processes from the data directory", "error", err)
+			c.log.Warn("can't lock the data directory: another process could use it", "error", err)
 			return nil
 		}
 		return err
@@ -75,7 +74,7 @@ func (c *claim) takeOver() error {
 
 // ownsFirstData reports whether the release starts with the data of this pod.
 func (c *claim) ownsFirstData() bool {
-	home, _, _ := strings.Cut(c.settings.Master, ".")
+	home := c.settings.HomePod()
 	return c.settings.Role == settings.Master && c.settings.External.Address == "" && (home == "" || home == c.settings.PodName)
 }
 

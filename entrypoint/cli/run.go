@@ -22,7 +22,7 @@ import (
 // gcPercent keeps the process under 10 MiB, and costs little CPU time. The pod's memory is shared with the server.
 const gcPercent = 20
 
-// settleTime is how long a start lasts, rather more than less.
+// settleTime is longer than a start usually takes.
 const settleTime = 10 * time.Second
 
 // run runs a pod until it is told to stop, and returns the exit code.
@@ -36,7 +36,7 @@ func run(ctx context.Context, environ []string, stdout, stderr io.Writer) int {
 	s, err := settings.Read(environ)
 	log := slog.New(slog.NewJSONHandler(lines, &slog.HandlerOptions{Level: s.LogLevel})).With("pod", s.PodName)
 	if err != nil {
-		log.Error("the settings are wrong", "error", err)
+		log.Error("invalid settings", "error", err)
 		return exit.Misused
 	}
 	path, err := engine.Find(s.Server.Binary)
@@ -45,7 +45,7 @@ func run(ctx context.Context, environ []string, stdout, stderr io.Writer) int {
 		release, err = engine.Detect(ctx, path)
 	}
 	if err != nil {
-		log.Error("there is no server that can be used", "error", err)
+		log.Error("no usable server binary", "error", err)
 		return exit.Failure
 	}
 	debug.SetGCPercent(gcPercent)

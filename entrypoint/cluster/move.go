@@ -23,7 +23,7 @@ func NextMove(self string, expected []string, nodes []Node, view View) (move Mov
 	if len(s.desiredShards) == 0 || s.self.ID != own.ID || own.Slots == (slot.Set{}) || !s.isMaster() {
 		return Move{}, ""
 	}
-	if pod := s.missing(); pod != "" {
+	if pod := s.silentPod(); pod != "" {
 		return Move{}, pod + " does not answer"
 	}
 	if obstacle = s.obstacle(); obstacle != "" {
@@ -45,7 +45,7 @@ func NextMove(self string, expected []string, nodes []Node, view View) (move Mov
 		return Move{}, "not all pods of " + to + " are in sync"
 	}
 	n = min(n, own.Slots.Len())
-	return Move{To: s.master(to), Slots: own.Slots.Part(own.Slots.Len()-n, n)}, ""
+	return Move{To: s.masterOf(to), Slots: own.Slots.Part(own.Slots.Len()-n, n)}, ""
 }
 
 // surplus returns all shards, and by how many slots each one exceeds its share. The number is negative for a shard that has
@@ -75,7 +75,7 @@ func (s *clusterState) halfMoved() (Move, bool) {
 		}
 	}
 	for _, shard := range slices.Sorted(maps.Keys(begun)) {
-		slots, master := begun[shard].And(own), s.master(shard)
+		slots, master := begun[shard].And(own), s.masterOf(shard)
 		if slots != (slot.Set{}) && master.ID != "" && master.ID != s.self.ID {
 			return Move{To: master, Slots: slots.Part(0, 1), Open: true}, true
 		}

@@ -198,7 +198,7 @@ func (s *clusterState) reaches(n Node) bool {
 // also drops the node's replicas and slots. So no replica may follow the node any more, and every slot needs a server that
 // serves it now, whatever the views show.
 func (s *clusterState) forget() [][]string {
-	if s.missing() != "" || len(s.desiredShards) == 0 || Missing(s.shards, s.nodes) > 0 {
+	if s.silentPod() != "" || len(s.desiredShards) == 0 || Missing(s.shards, s.nodes) > 0 {
 		return nil
 	}
 	var commands [][]string
@@ -211,8 +211,8 @@ func (s *clusterState) forget() [][]string {
 	return commands
 }
 
-// missing returns a pod that does not answer, among the shards that should own slots, or "".
-func (s *clusterState) missing() string {
+// silentPod returns a pod that does not answer, among the shards that should own slots, or "".
+func (s *clusterState) silentPod() string {
 	for _, pod := range s.silent {
 		if slices.Contains(s.desiredShards, Shard(pod)) {
 			return pod
@@ -317,7 +317,7 @@ func (s *clusterState) inheritedSlots() slot.Set {
 	for _, n := range s.nodes {
 		slots = slots.Without(n.Owned)
 		for shard, lost := range n.Lost {
-			if shard < own || s.master(shard).ID == "" {
+			if shard < own || s.masterOf(shard).ID == "" {
 				slots = slots.Without(lost)
 			}
 		}
@@ -350,15 +350,15 @@ func (s *clusterState) obstacle() string {
 		}
 	}
 	for _, shard := range s.desiredShards {
-		if s.master(shard).ID == "" {
+		if s.masterOf(shard).ID == "" {
 			return shard + " has no master"
 		}
 	}
 	return ""
 }
 
-// master returns the elected master of a shard, or the zero Node. During a failover, reports can name two masters.
-func (s *clusterState) master(shard string) Node {
+// masterOf returns the elected master of a shard, or the zero Node. During a failover, reports can name two masters.
+func (s *clusterState) masterOf(shard string) Node {
 	if masters := s.masters[shard]; len(masters) == 1 {
 		return masters[0]
 	}

@@ -94,12 +94,12 @@ func (m *machine) stop(p *pod) {
 	_ = server.command.Wait()
 }
 
-func (m *machine) look(w *world) {
+func (m *machine) poll(w *world) {
 	m.Helper()
 	w.now = time.Since(m.began)
 	w.elect()
 	for _, p := range w.pods {
-		require.NoError(m, w.look(p))
+		require.NoError(m, w.poll(p))
 	}
 }
 
@@ -108,7 +108,7 @@ func (m *machine) run(w *world) {
 	m.Helper()
 	before, last := w.now, ""
 	for {
-		m.look(w)
+		m.poll(w)
 		err := w.whole()
 		if err == nil {
 			m.Logf("whole after %d ms", (w.now - before).Milliseconds())
@@ -156,7 +156,7 @@ func (m *machine) balance(w *world) {
 	start := time.Now()
 	for limit := 20 * time.Millisecond; !w.balanced(); limit = min(2*limit, patience) {
 		for _, p := range w.pods {
-			m.look(w)
+			m.poll(w)
 			w.act(p)
 			if move, _ := cluster.NextMove(p.name, p.expected, w.nodes(p), p.view); move.To.ID != "" {
 				err := m.move(p, move, limit)
@@ -164,7 +164,7 @@ func (m *machine) balance(w *world) {
 			}
 		}
 		require.Less(m, time.Since(start), patience)
-		m.look(w)
+		m.poll(w)
 	}
 	m.run(w)
 }

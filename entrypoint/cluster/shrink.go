@@ -10,7 +10,7 @@ import (
 // Order tells a pod how many shards should own slots, regardless of its list of pods. It expires unless
 // it is repeated, and then the slots move back.
 type Order struct {
-	Shards int           `json:"shards"` // the first ones of the list; 0: only read the State
+	Shards int           `json:"shards"` // the first ones of the list; 0: only read the ShrinkStatus
 	For    time.Duration `json:"for"`
 }
 
@@ -19,8 +19,8 @@ type Message struct {
 	Shrink *Order `json:"shrink,omitempty"`
 }
 
-// State is a pod's answer to an Order.
-type State struct {
+// ShrinkStatus is a pod's answer to an Order.
+type ShrinkStatus struct {
 	Node
 	Shard    int    // index of its shard in the list; negative: not in the list
 	Moving   bool   // slots are moving, and the last attempt did not fail

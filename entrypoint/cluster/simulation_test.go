@@ -100,7 +100,7 @@ func (s *simulation) step() error {
 	}
 	for _, p := range s.pods {
 		if s.away[p] == 0 && s.m.random.IntN(3) == 0 {
-			if err := s.look(p); err != nil {
+			if err := s.poll(p); err != nil {
 				return err
 			}
 			s.act(p)

@@ -99,8 +99,8 @@ func (p *pod) keys() int {
 	return n
 }
 
-// look asks the pod's server, and reports it.
-func (w *world) look(p *pod) error {
+// poll asks the pod's server, and reports it.
+func (w *world) poll(p *pod) error {
 	text, err := p.Do("CLUSTER", "NODES")
 	if err != nil {
 		return err

@@ -39,7 +39,7 @@ func Variable(s settings.Settings, release engine.Release, lines string, memory 
 	return c.String()
 }
 
-// Fixed returns the rest: what the pod depends on.
+// Fixed returns the second part: the directives that the pod depends on.
 func Fixed(s settings.Settings, start Start) string {
 	var c config
 	c.comment("From here on the pod depends on it, so it comes last and wins.")
@@ -104,7 +104,7 @@ func owned(c *config, s settings.Settings, start Start) {
 	c.set("appendonly", yesNo(start.AppendOnly))
 	if start.Release.Engine == engine.Valkey && start.Release.Since(9, 1) && s.Key != nil {
 		// Otherwise a SCAN that goes on at the next master misses keys. Nobody else may know the seed.
-		c.set("hash-seed", s.Login("hash-seed"))
+		c.set("hash-seed", s.PasswordOf("hash-seed"))
 	}
 	for _, user := range start.Users {
 		c.raw("user " + quoteAll(append([]string{user.Name}, user.Rules...)))
@@ -112,7 +112,7 @@ func owned(c *config, s settings.Settings, start Start) {
 	if s.Key != nil {
 		// A master needs it too: after a handover it is a replica.
 		c.set("masteruser", acl.Replication)
-		c.set("masterauth", s.Login(acl.Replication))
+		c.set("masterauth", s.PasswordOf(acl.Replication))
 	}
 	if s.PodIP != "" {
 		c.set("replica-announce-ip", s.PodIP)
@@ -131,7 +131,7 @@ func owned(c *config, s settings.Settings, start Start) {
 	}
 	c.set("min-replicas-to-write", strconv.Itoa(s.Replication.MinReplicasToWrite))
 	c.set("min-replicas-max-lag", strconv.Itoa(lag))
-	if s.Sentinels() {
+	if s.HasSentinels() {
 		// A Sentinel outside the release must not promote a replica.
 		c.set("replica-priority", "0")
 	}
@@ -148,7 +148,7 @@ func shard(c *config, s settings.Settings) {
 	c.set("cluster-config-file", NodesFile)
 	c.set("cluster-port", strconv.Itoa(s.Server.BusPort))
 	c.set("cluster-announce-ip", s.PodIP)
-	if s.Named() {
+	if s.AnnouncesNames() {
 		c.set("cluster-announce-hostname", s.AnnounceHost)
 		c.set("cluster-preferred-endpoint-type", "hostname")
 	}
@@ -189,7 +189,7 @@ const (
 	AppendDir  = "appendonlydir"
 	AppendFile = "appendonly.aof"
 
-	NodesFile = "nodes.conf" // what a server of a sharded release knows of the others
+	NodesFile = "nodes.conf" // the cluster's nodes, in a sharded release
 )
 
 type config struct{ strings.Builder }

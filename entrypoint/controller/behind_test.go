@@ -22,7 +22,7 @@ func TestBehind(t *testing.T) {
 	since := func(history string, offset int64) time.Duration {
 		master.Position = data.Position{Replid: history, Offset: offset}
 		c.now += time.Second
-		c.compare("v-0")
+		c.trackLag("v-0")
 		return c.now - c.behind.Since
 	}
 	since("old", 5000)

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
-	"github.com/helm-valkey/helm-valkey/entrypoint/peer"
 	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
 )
 
@@ -17,14 +16,14 @@ func (c *Controller) witness() bool { return c.Settings.Role == settings.Sentine
 func (c *Controller) config(start Start) mastership.Config {
 	s := c.Settings
 	m := mastership.Config{
-		Pod: s.PodName, ID: start.ID, Epoch: start.Epoch, Last: start.Last, Witness: c.witness(), Reserve: s.Election.Priority == 0, Home: cmp.Or(peer.PodOf(s.Master), s.PodName),
+		Pod: s.PodName, ID: start.ID, Epoch: start.Epoch, Last: start.Last, Witness: c.witness(), Reserve: s.Election.Priority == 0, Home: cmp.Or(s.HomePod(), s.PodName),
 		Failover: s.Election.Failover, Confirm: s.Replication.MinReplicasToWrite, External: c.external.address != "",
 		Restore: s.Data.RestoreFrom != "",
 	}
 	switch {
 	case s.Sharded():
 		// Its pods are alike, so mastership has no home.
-	case !s.Moves():
+	case !s.HasEndpoint():
 		// Clients find the master in its own pod only.
 		m.Failback = time.Millisecond
 	case s.Election.Failback == settings.Auto:

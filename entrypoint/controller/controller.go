@@ -6,7 +6,7 @@
 // package cluster which shard has which slots. The controller gives them what they need to know, and has their decisions
 // carried out:
 //
-//	messages.go      what pods tell each other; registry.go keeps their addresses
+//	messages.go      messages between pods; registry.go keeps their addresses
 //	handover.go      hands mastership over
 //	endpoint.go      points the write endpoint to the master
 //	sentinel.go      tells clients where the master is, in a Sentinel's pod
@@ -79,7 +79,7 @@ type Options struct {
 	Sentinel Sentinel // tells clients where the master is; nil unless this is a Sentinel's pod
 }
 
-// Start is what a pod knows when it starts.
+// Start is the state that a pod starts with.
 type Start struct {
 	Record mastership.Record // as last saved
 	ID     uint64            // see mastership.Config
@@ -105,7 +105,7 @@ type Server interface {
 	Stop(deadline time.Duration) // ends with Gone
 }
 
-// Workers do what else takes time. No method blocks: the event behind it reports the result.
+// Workers do the other things that take time. No method blocks: the event in its comment reports the result.
 type Workers interface {
 	SaveRecord(record mastership.Record, number int)                 // Saved or Unsaved
 	Send(to, ip string, message Envelope, delivered func(Delivered)) // Delivered, unless there is a function for it
@@ -129,7 +129,7 @@ type Counters struct {
 	Handovers map[string]int // by result
 }
 
-// New returns the controller of a pod that starts at a time.
+// New returns the controller of a pod that starts now.
 func New(o Options, start Start, now time.Duration) *Controller {
 	c := &Controller{Options: o, created: start.Created, now: now, observed: Observed{Status: &server.Status{}}, registry: newRegistry(o.Settings.PodName), backups: start.Backup}
 	c.messages = messages{inFlight: map[string]int{}, silent: map[string]bool{}}
@@ -159,7 +159,7 @@ type (
 	NotMaster struct{}
 	// Second is reported once a second.
 	Second struct{}
-	// Renewed reports that the release has another key.
+	// Renewed reports that the release's key has changed.
 	Renewed struct{}
 )
 
@@ -201,7 +201,7 @@ func (c *Controller) handle(event any) {
 		c.updatePeerIPs()
 		if c.Sentinel != nil {
 			c.updateSentinel()
-		} else if c.Settings.Sentinels() {
+		} else if c.Settings.HasSentinels() {
 			c.announceMaster()
 		}
 	case Renewed:
@@ -260,18 +260,18 @@ type Observed struct {
 	hasData      bool   // the server has keys or functions
 }
 
-func (c *Controller) updateStatus(l Observed) {
-	if l.Process == 0 && c.observed.Process != 0 && !c.leaving.exiting {
+func (c *Controller) updateStatus(o Observed) {
+	if o.Process == 0 && c.observed.Process != 0 && !c.leaving.exiting {
 		c.counters.Restarts++
 	}
-	l.hasData = l.Info.HasData()
-	c.observed = l
+	o.hasData = o.Info.HasData()
+	c.observed = o
 	if c.Settings.Role == settings.Shard {
-		c.updateView(l.Status)
+		c.updateView(o.Status)
 	}
-	c.step(c.machineStatus(l))
-	c.restoring(l.Status)
-	c.checkExternal(l.Status)
+	c.step(c.machineStatus(o))
+	c.restoring(o.Status)
+	c.checkExternal(o.Status)
 }
 
 // machineStatus converts the server's status for package mastership.
@@ -305,7 +305,7 @@ func (c *Controller) machineStatus(l Observed) *mastership.Server {
 	return s
 }
 
-// step passes an event to the machine, and has its effects carried out.
+// step passes an event to the machine, and passes its effects to the server and the workers.
 func (c *Controller) step(event mastership.Event) {
 	out := c.machine.Step(c.now, event)
 	if out.Save {
@@ -317,7 +317,7 @@ func (c *Controller) step(event mastership.Event) {
 		c.Server.DisconnectReplica(c.registry.ip(pod))
 	}
 	if out.Kill {
-		c.Log.Warn("killing the server: it hangs, or was stopped while another pod became master")
+		c.Log.Warn("killing the server: it hangs, or was frozen while another pod became master")
 		c.Server.Signal(syscall.SIGKILL)
 	}
 	if out.Handover != "" {
@@ -375,7 +375,7 @@ func (c *Controller) setDesired(want mastership.Want) {
 	d.OthersHoldData, d.Plaintext = c.othersHoldData(), c.needsPlaintext()
 	d.CanBeCopied = c.diskFailed() && c.anyPeerAnswers()
 	d.ClusterMaster, d.InOtherShard = c.clusterMaster()
-	if c.Settings.Sentinels() {
+	if c.Settings.HasSentinels() {
 		d.Pods = c.registry.names()
 	}
 	c.freeze(want.Frozen)
@@ -400,11 +400,11 @@ func (c *Controller) anyPeerAnswers() bool {
 	return slices.ContainsFunc(c.registry.others(), func(pod string) bool { return c.now-c.registry.pods[pod].lastHeard < 2*mastership.LeaseTime })
 }
 
-// freeze suspends or resumes the server process. This works even if the server does not answer.
+// freeze sends SIGSTOP or SIGCONT to the server process. This works even if the server does not answer.
 func (c *Controller) freeze(freeze bool) {
 	switch {
 	case freeze && c.frozen != c.observed.Process && c.observed.Process != 0:
-		c.Log.Warn("stopping the server for now: it does not confirm that it refuses writes")
+		c.Log.Warn("freezing the server: it does not confirm that it refuses writes")
 		c.frozen = c.observed.Process
 		c.Server.Signal(syscall.SIGSTOP)
 	case !freeze && c.frozen != 0:
@@ -418,5 +418,5 @@ func (c *Controller) hasVolume(pod string) bool {
 	if pod == c.Settings.PodName {
 		return c.Settings.Data.Volume
 	}
-	return c.Settings.Data.ReplicaVolumes || pod == peer.PodOf(c.Settings.Master)
+	return c.Settings.Data.ReplicaVolumes || pod == c.Settings.HomePod()
 }

@@ -26,7 +26,7 @@ type Master interface {
 	Abandon()
 }
 
-// routes is where the write endpoint sends commands.
+// routes is what the write endpoint was last told.
 type routes struct {
 	master   route
 	reads    endpoint.Target     // the replica that serves reads; zero: none
@@ -35,13 +35,13 @@ type routes struct {
 	announcedAt time.Duration // when external Sentinels were last told of the master
 }
 
-// route is where the write endpoint sends commands.
+// route is the write endpoint's route to one master.
 type route struct {
 	to    endpoint.Target // zero before the first master
 	term  mastership.Term
 	until time.Duration // the end of the lease
 	at    time.Duration // since when
-	held  bool          // it holds them: there is no master
+	held  bool          // the endpoint holds commands: there is no master
 	stale bool          // the endpoint reported that this server is not master
 }
 
@@ -145,5 +145,5 @@ func (c *Controller) target(t mastership.Target) endpoint.Target {
 
 func (c *Controller) remoteTarget(p *Peer, readOnly string) endpoint.Target {
 	address := c.serverAddress(p)
-	return endpoint.Target{Network: "tcp", Address: address, Announced: p.Announced, TLS: c.Settings.Encryption(address), ReadOnly: readOnly}
+	return endpoint.Target{Network: "tcp", Address: address, Announced: p.Announced, TLS: c.Settings.TLSTo(address), ReadOnly: readOnly}
 }

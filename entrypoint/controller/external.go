@@ -9,7 +9,6 @@ import (
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
 	"github.com/helm-valkey/helm-valkey/entrypoint/migrate"
-	"github.com/helm-valkey/helm-valkey/entrypoint/peer"
 	"github.com/helm-valkey/helm-valkey/entrypoint/server"
 	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
 )
@@ -26,7 +25,7 @@ type external struct {
 // externalMaster returns the external master that this pod has to follow; "" if the release has a master of its own, or
 // another pod follows it.
 func externalMaster(s settings.Settings, m mastership.Members) string {
-	if m.Own || !s.Standalone() && s.PodName != peer.PodOf(s.Master) {
+	if m.Own || !s.Standalone() && s.PodName != s.HomePod() {
 		return ""
 	}
 	return cmp.Or(s.External.Address, m.Source)
@@ -90,11 +89,11 @@ func (c *Controller) externalObstacle() string {
 // server may answer there, and if the external master is gone or may have lost its data, because a full sync would replace
 // the server's data.
 func (c *Controller) externalAddress() string {
-	e, l := &c.external, c.observed.Status
+	e, observed := &c.external, c.observed.Status
 	switch {
 	case c.Settings.External.Address == "", !e.survey.Proven:
 		return ""
-	case l.Linked(), l.Syncing(), !c.observed.hasData:
+	case observed.Linked(), observed.Syncing(), !c.observed.hasData:
 		return e.address
 	case e.survey.Lost(), e.linkDownSince == 0, e.survey.Good <= e.linkDownSince: // 0: the link has just gone
 		return ""
@@ -105,26 +104,26 @@ func (c *Controller) externalAddress() string {
 }
 
 // checkExternal handles a new server status in the pod that follows an external master.
-func (c *Controller) checkExternal(l *server.Status) {
+func (c *Controller) checkExternal(observed *server.Status) {
 	e := &c.external
-	if s := &c.status; e.address == "" || !s.Copies || l.State != mastership.Up {
+	if s := &c.status; e.address == "" || !s.Copies || observed.State != mastership.Up {
 		return
-	} else if l.Master() && s.Leader == c.Settings.PodName {
+	} else if observed.Master() && s.Leader == c.Settings.PodName {
 		// It may have accepted writes since then, which must not be lost.
 		c.Log.Warn("the server was made master by hand: nothing keeps the external master from accepting writes as well", "external", e.address)
 		c.step(mastership.Order{Promote: true})
 	}
 	switch {
-	case l.Linked():
+	case observed.Linked():
 		e.linkDownSince = 0
 	case e.linkDownSince == 0:
-		e.linkDownSince = l.Asked
+		e.linkDownSince = observed.Asked
 	}
 }
 
 // explainExternal adds the state of replication from an external master to the status.
 func (c *Controller) explainExternal(s *mastership.Status) {
-	e, l, outside := &c.external, c.observed, c.Settings.External.Address
+	e, o, outside := &c.external, c.observed, c.Settings.External.Address
 	switch elsewhere := c.elsewhere(); {
 	case s.State == mastership.StateWaiting && elsewhere != "":
 		s.Reason = elsewhere
@@ -138,9 +137,9 @@ func (c *Controller) explainExternal(s *mastership.Status) {
 	case s.State != mastership.StateFollowing:
 	case outside == "":
 		s.Reason = fmt.Sprintf("this release was not promoted, and its values do not name %s any more, which it followed: set externalMaster again, or promote it without that server (helm valkey promote --source-is-gone)", e.address)
-	case l.Syncing():
+	case o.Syncing():
 		s.Reason = "full sync from " + e.address
-	case l.Linked():
+	case o.Linked():
 		s.Reason = readOnly(e.address)
 	case e.survey.Lost() && c.observed.hasData:
 		s.Reason = e.address + " holds nothing any more, and is not followed: promote this release without it (helm valkey promote --source-is-gone), or install another release to follow it all the same"

@@ -6,11 +6,10 @@ import (
 	"time"
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
-	"github.com/helm-valkey/helm-valkey/entrypoint/peer"
 	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
 )
 
-// election is what a pod decides beside the machine.
+// election is the state of the decisions that the controller makes, not the machine.
 type election struct {
 	noMasterSince time.Duration   // since when there is no master; 0: there is one
 	gaveUp        bool            // this pod no longer waits for silent pods
@@ -22,7 +21,7 @@ type election struct {
 // without data.
 func (c *Controller) giveUp() {
 	s := &c.status
-	home := peer.PodOf(c.Settings.Master)
+	home := c.Settings.HomePod()
 	switch {
 	case s.Leader != "":
 		c.election.noMasterSince, c.election.gaveUp = 0, false
@@ -48,8 +47,8 @@ func (c *Controller) giveUp() {
 	}
 }
 
-// remedy returns what an operator can do if a pod has waited for long.
-func (c *Controller) remedy(s *mastership.Status) string {
+// advice returns what an operator can do if a pod has waited for long.
+func (c *Controller) advice(s *mastership.Status) string {
 	switch {
 	case c.Settings.Standalone() || s.State != mastership.StateWaiting || s.Copies || s.Restores || c.election.noMasterSince == 0 || c.now-c.election.noMasterSince < c.Settings.Election.BootstrapWait:
 		return ""

@@ -7,11 +7,10 @@ import (
 	"time"
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
-	"github.com/helm-valkey/helm-valkey/entrypoint/peer"
 	"github.com/helm-valkey/helm-valkey/entrypoint/server"
 )
 
-// handOver brings another pod's server up to date with this pod's. From then on this pod's server holds writes, while a
+// handOver brings another pod's server up to date with this pod's. From then on this pod's server pauses writes, while a
 // fence would refuse them.
 func (c *Controller) handOver(pod string) {
 	address := ""
@@ -25,7 +24,7 @@ func (c *Controller) handedOver(e mastership.HandoverEnded) {
 	result := "failed"
 	if e.Done {
 		result = "done"
-		if c.Settings.Sentinels() {
+		if c.Settings.HasSentinels() {
 			// If the successor is not elected by then, this server has to accept commands again.
 			c.Server.SetPausedUntil(c.now + mastership.VoteTime)
 		}
@@ -37,10 +36,10 @@ func (c *Controller) handedOver(e mastership.HandoverEnded) {
 }
 
 // failBack orders a handover to the first pod in releases whose clients only find the master there. It does not wait until
-// all pods are well.
+// all pods are healthy.
 func (c *Controller) failBack() {
-	home, s := peer.PodOf(c.Settings.Master), &c.status
-	if c.Settings.Moves() || c.Settings.Standalone() || c.Settings.PodName == home || s.State != mastership.StateMaster || c.election.failbackTerm == s.Promised {
+	home, s := c.Settings.HomePod(), &c.status
+	if c.Settings.HasEndpoint() || c.Settings.Standalone() || c.Settings.PodName == home || s.State != mastership.StateMaster || c.election.failbackTerm == s.Promised {
 		return
 	}
 	c.election.failbackTerm = s.Promised
@@ -57,11 +56,11 @@ func (c *Controller) diskFailed() bool {
 
 // prefersHandover reports whether another pod should be master because this pod's disk fails. A pod whose disk is
 // read-only or gone can't save a vote: a handover needs enough pods that can.
-func (c *Controller) prefersHandover(l *server.Status) bool {
-	if l.UnwritableSince == 0 || !c.Settings.Moves() {
+func (c *Controller) prefersHandover(observed *server.Status) bool {
+	if observed.UnwritableSince == 0 || !c.Settings.HasEndpoint() {
 		return false
 	}
-	if !l.Master() {
+	if !observed.Master() {
 		return true
 	}
 	voters, votes := 0, 0
@@ -71,7 +70,7 @@ func (c *Controller) prefersHandover(l *server.Status) bool {
 		}
 		voters++
 		e := c.registry.pods[m.Pod]
-		if m.Pod == c.Settings.PodName && !l.ReadOnly || e != nil && !e.ReadOnly && c.now-e.lastHeard < mastership.LeaseTime {
+		if m.Pod == c.Settings.PodName && !observed.ReadOnly || e != nil && !e.ReadOnly && c.now-e.lastHeard < mastership.LeaseTime {
 			votes++
 		}
 	}

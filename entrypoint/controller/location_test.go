@@ -13,7 +13,7 @@ import (
 )
 
 func TestWaitsForPreviousPodsWhileDNSFails(t *testing.T) {
-	c, _ := newController(settings.Settings{Master: "a-0", Election: settings.Election{Failover: true}})
+	c, _ := newController(settings.Settings{Home: "a-0", Election: settings.Election{Failover: true}})
 	c.Handle(time.Second, peer.Survey{Listed: true, Previous: "old"})
 	c.Handle(2*time.Second, peer.Survey{Partial: true})
 	require.True(t, c.Snapshot().Elsewhere)

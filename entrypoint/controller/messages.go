@@ -25,9 +25,9 @@ type Envelope struct {
 	Shard    string               `json:"shard,omitempty"` // the shard that the messages are about
 	Sender   Peer                 `json:"sender"`
 	Messages []mastership.Message `json:"messages,omitempty"`
-	Query    *ShardQuery          `json:"inquiry,omitempty"` // from another shard
-	Report   *ShardReport         `json:"news,omitempty"`    // the answer to Query
-	Shrink   *cluster.Order       `json:"shrink,omitempty"`  // see cluster.Order
+	Query    *ShardQuery          `json:"query,omitempty"`  // from another shard
+	Report   *ShardReport         `json:"report,omitempty"` // the answer to Query
+	Shrink   *cluster.Order       `json:"shrink,omitempty"` // see cluster.Order
 	Repair   *server.Repair       `json:"repair,omitempty"`
 	HandOver string               `json:"handOver,omitempty"` // asks the master for a handover; in the answer: why it refuses
 	Replaced bool                 `json:"replaced,omitempty"` // in an answer: a later pod has the receiver's name
@@ -84,7 +84,7 @@ type Delivered struct {
 	Err    error
 }
 
-// maxUnsent limits their number. If the disk stalls, only the latest messages matter.
+// maxUnsent limits the number of messages that wait for a record. If the disk stalls, only the latest messages matter.
 const maxUnsent = 256
 
 // sendMessages sends messages. Those that depend on a record wait until that is saved.
@@ -125,7 +125,7 @@ func (c *Controller) delivered(d Delivered) {
 	c.messages.inFlight[d.To]--
 	if silent := d.Err != nil; silent != c.messages.silent[d.To] {
 		c.messages.silent[d.To] = silent
-		c.Log.Info("another pod", "peer", d.To, "answers", !silent, "error", d.Err)
+		c.Log.Info("the reachability of a peer has changed", "peer", d.To, "answers", !silent, "error", d.Err)
 	}
 	if errors.Is(d.Err, peer.ErrForeign) {
 		c.registry.entry(d.To).foreign = true

@@ -92,11 +92,11 @@ func (c *Controller) answerQueries() {
 	c.queries = waiting
 }
 
-// ShardReport reports the shard's master. The caller adds the rest.
+// reportShard reports the shard's master. The caller adds the rest.
 func (c *Controller) reportShard() ShardReport {
 	var n ShardReport
 	target, now := c.machine.Target(), c.now
-	if e := c.master(target); e != nil && target.Until > now {
+	if e := c.masterPeer(target); e != nil && target.Until > now {
 		// The lease of a master without replicas has no end, until it gets some.
 		left := min(target.Until-now, mastership.LeaseTime-mastership.Drift)
 		n.Term, n.Master, n.Left, n.Acks = target.Term, *e, left, target.Acks
@@ -105,8 +105,8 @@ func (c *Controller) reportShard() ShardReport {
 	return n
 }
 
-// master returns the pod of a master that accepts writes; nil if it may not accept them.
-func (c *Controller) master(t mastership.Target) *Peer {
+// masterPeer returns the pod of a master that accepts writes; nil if it may not accept them.
+func (c *Controller) masterPeer(t mastership.Target) *Peer {
 	if t.Pod == c.Settings.PodName {
 		if RoleOf(c.observed.Status) != RoleMaster || c.observed.MinReplicas == mastership.Fenced {
 			return nil
@@ -122,16 +122,16 @@ func (c *Controller) master(t mastership.Target) *Peer {
 
 // serverNode describes this pod's server to other pods; nil before the server answers.
 func (c *Controller) serverNode() *cluster.Node {
-	l := c.observed.Status
-	if l.State != mastership.Up || c.node.ID == "" {
+	observed := c.observed.Status
+	if observed.State != mastership.Up || c.node.ID == "" {
 		return nil
 	}
 	node := c.node
 	s := &c.status
-	node.Pod, node.IP, node.Port, node.Shards = c.Settings.PodName, c.Settings.PodIP, c.Settings.ServerAt(), len(c.desiredShards)
+	node.Pod, node.IP, node.Port, node.Shards = c.Settings.PodName, c.Settings.PodIP, c.Settings.AnnouncedPort(), len(c.desiredShards)
 	node.TLS = c.Settings.Encrypts()
-	node.Master = s.Leader == c.Settings.PodName && l.Master()
-	node.Ready = node.Master && l.MinReplicas != mastership.Fenced || l.Linked()
+	node.Master = s.Leader == c.Settings.PodName && observed.Master()
+	node.Ready = node.Master && observed.MinReplicas != mastership.Fenced || observed.Linked()
 	return &node
 }
 
@@ -141,7 +141,7 @@ func (c *Controller) formCluster() {
 		return
 	}
 	if commands := cluster.Plan(c.Settings.PodName, c.expectedPods, c.nodes(), c.view); len(commands) > 0 {
-		c.Log.Info("the cluster changes", "commands", commands)
+		c.Log.Info("changing the cluster", "commands", commands)
 		c.desired.CommandsID++
 		c.desired.Commands = commands
 		c.Server.SetDesired(c.desired)
@@ -211,7 +211,7 @@ func masterSlots(nodes []cluster.Node) (slots slot.Set) {
 	return slots
 }
 
-// setShardRoute sends the write endpoint to the master of another shard.
+// setShardRoute points the write endpoint to the master of another shard.
 func (c *Controller) setShardRoute(shard string, n *shardState) {
 	if c.Endpoint == nil {
 		return
@@ -260,16 +260,16 @@ func (c *Controller) setLayout(l Layout) {
 }
 
 // updateView stores the server's view of the cluster, and acts on it.
-func (c *Controller) updateView(l *server.Status) {
+func (c *Controller) updateView(observed *server.Status) {
 	c.chooseShards()
 	if c.leaving.requested() && c.emptied() {
 		c.leave()
 	}
-	if l.State != mastership.Up {
+	if observed.State != mastership.Up {
 		c.view, c.node = c.view.Silent(), cluster.Node{}
 		return
 	}
-	view, err := cluster.ParseView(l.Nodes)
+	view, err := cluster.ParseView(observed.Nodes)
 	if err != nil {
 		c.Log.Warn("can't parse the server's CLUSTER NODES", "error", err)
 		return
@@ -282,10 +282,10 @@ func (c *Controller) updateView(l *server.Status) {
 }
 
 // clusterMaster returns the id of the server's master in the cluster, and whether it belongs to another shard.
-func (c *Controller) clusterMaster() (master string, stray bool) {
+func (c *Controller) clusterMaster() (master string, inOtherShard bool) {
 	master = c.view.Self().Follows
 	for _, other := range c.otherShards {
-		stray = stray || slices.ContainsFunc(other.report.Nodes, func(n cluster.Node) bool { return n.ID == master && master != "" })
+		inOtherShard = inOtherShard || slices.ContainsFunc(other.report.Nodes, func(n cluster.Node) bool { return n.ID == master && master != "" })
 	}
-	return master, stray
+	return master, inOtherShard
 }

@@ -47,7 +47,7 @@ func newController(s settings.Settings) (*Controller, *orders) {
 
 // A pod that restarts must remember what it told others.
 func TestMessagesWaitForTheirRecord(t *testing.T) {
-	c, o := newController(settings.Settings{Master: "a-0", Election: settings.Election{Failover: true}})
+	c, o := newController(settings.Settings{Home: "a-0", Election: settings.Election{Failover: true}})
 	c.Handle(0, peer.Survey{Listed: true, Hosts: []peer.Host{{Name: "b-0", Addresses: []string{"10.0.0.2"}}}})
 	c.Handle(2*time.Second, detached(2*time.Second))
 	c.Handle(2*time.Second, mastership.Tick{})

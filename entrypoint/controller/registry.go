@@ -18,14 +18,14 @@ type registry struct {
 	self   string
 	pods   map[string]*entry
 	sorted []string    // the names of all pods
-	survey peer.Survey // the last look-up
+	survey peer.Survey // the last lookup
 	listed bool        // DNS has known this pod
 	now    time.Duration
 
 	byAddress map[string]string // see names; nil: it has to be made again
 }
 
-// entry is a pod.
+// entry is what the registry knows about a pod.
 type entry struct {
 	Peer                     // what it last reported
 	lastHeard  time.Duration // when that was; 0: never
@@ -132,7 +132,7 @@ func (b *registry) resolve(s peer.Survey, leaving bool, volume func(pod string) 
 	b.survey, b.listed = s, b.listed || s.Listed
 	// If DNS does not list this pod, it may not list the others yet either. Once this pod was told to stop, the whole
 	// release may also be gone.
-	believed := s.Listed || s.Nothing && leaving
+	trusted := s.Listed || s.Nothing && leaving
 	listed := map[string]bool{}
 	pods := mastership.Pods{{Name: b.self, Set: statefulSet(b.self), Expected: true, Volume: volume(b.self), Presence: presence(s.Listed, s.Nothing && leaving)}}
 	for _, host := range s.Hosts {
@@ -148,17 +148,17 @@ func (b *registry) resolve(s peer.Survey, leaving bool, volume func(pod string) 
 		if e.foreign && leaving {
 			continue // nobody can take over from this pod
 		}
-		e.absent, e.witness = host.Absent && believed, host.Witness
+		e.absent, e.witness = host.Absent && trusted, host.Witness
 		if len(host.Addresses) > 0 || e.absent {
 			e.addresses = host.Addresses
 		}
 		pods = append(pods, mastership.Pod{
 			Name: name, Set: statefulSet(name), Witness: host.Witness, Expected: host.Name != "", Volume: volume(name),
-			Presence: presence(len(host.Addresses) > 0, host.Absent && believed),
+			Presence: presence(len(host.Addresses) > 0, host.Absent && trusted),
 		})
 	}
 	b.remove(func(name string, e *entry) bool {
-		return !listed[name] && name != b.self && believed && !s.Partial && b.now-e.lastHeard > 2*mastership.LeaseTime
+		return !listed[name] && name != b.self && trusted && !s.Partial && b.now-e.lastHeard > 2*mastership.LeaseTime
 	})
 	for _, name := range b.sorted {
 		if !listed[name] && name != b.self {
@@ -200,7 +200,7 @@ func (p *Peer) ip() string {
 	return host
 }
 
-// updatePeerIPs hands out the addresses of the other pods with data.
+// updatePeerIPs passes the addresses of the other pods with data to the workers.
 func (c *Controller) updatePeerIPs() {
 	var ips []string
 	for _, pod := range c.registry.others() {

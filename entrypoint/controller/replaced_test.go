@@ -13,7 +13,7 @@ import (
 
 // A replica must not be sent to the old pod if the new one is master.
 func TestIgnoresAReplacedPod(t *testing.T) {
-	c, _ := newController(settings.Settings{Master: "a-0", Election: settings.Election{Failover: true}})
+	c, _ := newController(settings.Settings{Home: "a-0", Election: settings.Election{Failover: true}})
 	refuses := func(at time.Duration, p Peer) bool {
 		in := Incoming{Envelope{Sender: p}, make(chan Envelope, 1)}
 		c.Handle(at, in)
@@ -33,7 +33,7 @@ func (o *orders) WithdrawVotes()     {}
 func (o *orders) Stop(time.Duration) { o.stopped = true }
 
 func TestReplacedPodLeaves(t *testing.T) {
-	c, o := newController(settings.Settings{Master: "a-0", Election: settings.Election{Failover: true}})
+	c, o := newController(settings.Settings{Home: "a-0", Election: settings.Election{Failover: true}})
 	c.Handle(time.Second, Delivered{To: "b-0", Answer: Envelope{Sender: Peer{Name: "b-0"}}})
 	require.False(t, o.stopped)
 	c.Handle(time.Second, Delivered{To: "b-0", Answer: Envelope{Sender: Peer{Name: "b-0"}, Replaced: true}})

@@ -13,7 +13,7 @@ import (
 // moving is the state of moving slots to another shard, one move at a time.
 type moving struct {
 	cancel    context.CancelFunc // nil: no slots are moving
-	notBefore time.Duration      // when the next may begin
+	notBefore time.Duration      // when the next move may begin
 	problem   string             // why the last one failed
 }
 
@@ -47,7 +47,7 @@ func (c *Controller) startMove() {
 	if move.To.ID == "" {
 		return
 	}
-	c.Log.Info("slots move to another shard", "slots", move.Slots.Len(), "to", move.To.Pod)
+	c.Log.Info("moving slots to another shard", "slots", move.Slots.Len(), "to", move.To.Pod)
 	atOnce := max(1, c.view.Self().Slots.Len()*movePart/int(max(1, memory(c.observed.Info, 0).Keys)))
 	c.moving.cancel = c.Workers.MoveSlots(SlotMove{move, atOnce})
 }

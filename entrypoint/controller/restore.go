@@ -167,26 +167,26 @@ func (c *Controller) dropRestored() {
 func (c *Controller) restoreFailed(err error) {
 	r := &c.restore
 	c.forgetBackup() // unless another shard has restored it, the next attempt may choose a better one
-	rest := min(firstRetry<<min(r.failures, 10), lastRetry)
-	r.process, r.after, r.failures = 0, c.now+rest, r.failures+1
+	pause := min(firstRetry<<min(r.failures, 10), lastRetry)
+	r.process, r.after, r.failures = 0, c.now+pause, r.failures+1
 	r.reason = fmt.Sprintf("can't restore backup %s: %v", c.Settings.Data.RestoreFrom, err)
-	c.Log.Error("can't restore a backup: trying again", "from", c.Settings.Data.RestoreFrom, "error", err, "after", rest.String())
+	c.Log.Error("can't restore a backup: trying again", "from", c.Settings.Data.RestoreFrom, "error", err, "after", pause.String())
 	c.step(mastership.Tick{})
 }
 
 // restoring checks whether the server has loaded the backup.
-func (c *Controller) restoring(l *server.Status) {
+func (c *Controller) restoring(observed *server.Status) {
 	r := &c.restore
-	if !r.loads || l.Process == r.process || l.State != mastership.Up {
+	if !r.loads || observed.Process == r.process || observed.State != mastership.Up {
 		return
 	}
-	if !l.Restored {
+	if !observed.Restored {
 		c.dropRestored() // the process that was to load it may have been killed, and this one has loaded it after all
 		c.restoreFailed(fmt.Errorf("the server (%s) can't load it: it is of %s, and the log says more", c.Release, r.chosen.Server))
 		return
 	}
-	keys, evicted := l.Info.Keys(), l.Info.Int("evicted_keys")
-	if loaded := l.Info.Int("rdb_last_load_keys_loaded"); keys+evicted+expired(l.Info) < loaded {
+	keys, evicted := observed.Info.Keys(), observed.Info.Int("evicted_keys")
+	if loaded := observed.Info.Int("rdb_last_load_keys_loaded"); keys+evicted+expired(observed.Info) < loaded {
 		c.dropRestored()
 		c.restoreFailed(fmt.Errorf("the server (%s) has only %d of the %d keys that it loaded", c.Release, keys, loaded))
 		return

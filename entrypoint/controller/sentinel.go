@@ -20,7 +20,7 @@ type Sentinel interface {
 	SetView(*sentinel.View)
 }
 
-// SetSentinel has the controller tell a Sentinel where the master is.
+// SetSentinel sets the Sentinel whose view the controller keeps up to date.
 func (c *Controller) SetSentinel(s Sentinel) {
 	c.Sentinel = s
 	c.updateSentinel()
@@ -79,7 +79,7 @@ func (c *Controller) announceMaster() {
 		c.routes.announcedAt = c.now
 		own, _, _ := net.SplitHostPort(e.Announced)
 		term := target.Term.Number
-		c.Workers.Announce(fmt.Sprintf("%s,%d,%s,%d,%s,%s,%d,%d", own, s.SentinelAt(), sentinel.ID(s.ClusterID, pod), term, s.Sentinel.Name, host, s.ServerAt(), term))
+		c.Workers.Announce(fmt.Sprintf("%s,%d,%s,%d,%s,%s,%d,%d", own, s.AnnouncedSentinelPort(), sentinel.ID(s.ClusterID, pod), term, s.Sentinel.Name, host, s.AnnouncedPort(), term))
 		return
 	}
 }

@@ -20,15 +20,15 @@ type shrinking struct {
 type ShrinkOrder struct {
 	cluster.Order
 	Memory int64 // the container's limit; 0: there is none
-	Answer chan cluster.State
+	Answer chan cluster.ShrinkStatus
 }
 
-func (c *Controller) applyShrink(o ShrinkOrder) cluster.State {
+func (c *Controller) applyShrink(o ShrinkOrder) cluster.ShrinkStatus {
 	if o.Shards > 0 {
 		c.shrinking = shrinking{o.Shards, c.now + o.For}
 		c.chooseShards()
 	}
-	state := cluster.State{Shard: slices.Index(cluster.Shards(c.expectedPods), c.Settings.Shard)}
+	state := cluster.ShrinkStatus{Shard: slices.Index(cluster.Shards(c.expectedPods), c.Settings.Shard)}
 	if own := c.serverNode(); own != nil {
 		state.Node = *own
 	}
@@ -60,7 +60,7 @@ func (c *Controller) chooseShards() {
 		}
 	}
 	if n != len(c.desiredShards) && len(c.desiredShards) > 0 {
-		c.Log.Info("the number of shards changes", "shards", n, "before", len(c.desiredShards))
+		c.Log.Info("the number of shards has changed", "shards", n, "before", len(c.desiredShards))
 		if c.moving.cancel != nil {
 			c.moving.cancel() // the slots may have to go elsewhere now
 		}

@@ -36,7 +36,7 @@ type Snapshot struct {
 	Leaving  bool              // told to stop
 	// MasterLeaves is true if the master's pod was told to stop.
 	MasterLeaves  bool
-	Frozen        bool          // the server was stopped on purpose
+	Frozen        bool          // the server got SIGSTOP: see mastership.Want
 	NoMasterSince time.Duration // since when there is no master; 0: there is one
 	Counters      Counters
 	Behind        Behind
@@ -76,7 +76,7 @@ type Behind struct {
 // publish stores a new snapshot.
 func (c *Controller) publish() {
 	status := c.status
-	status.Reason += c.remedy(&status)
+	status.Reason += c.advice(&status)
 	c.explainExternal(&status)
 	c.explainData(&status)
 	if c.Settings.Sharded() {
@@ -88,7 +88,7 @@ func (c *Controller) publish() {
 	if last := c.snapshot.Load(); last != nil && last.Loss != status.Loss {
 		c.reportLoss(status.Loss)
 	}
-	c.compare(status.Leader)
+	c.trackLag(status.Leader)
 	s := &Snapshot{
 		Status: status, Observed: c.observed.Status, Leaving: c.leaving.requested(), Frozen: c.frozen != 0, NoMasterSince: c.election.noMasterSince,
 		Names: c.registry.names(), Counters: c.counters, Behind: c.behind, Backups: c.backups,
@@ -125,20 +125,20 @@ func (c *Controller) reportLoss(l mastership.Loss) {
 	}
 }
 
-// compare notes whether the server lacks anything that its master had a while ago.
-func (c *Controller) compare(leader string) {
-	b, l := &c.behind, c.observed.Status
-	if l.State != mastership.Up {
+// trackLag records whether the server lacks anything that its master had a while ago.
+func (c *Controller) trackLag(leader string) {
+	b, observed := &c.behind, c.observed.Status
+	if observed.State != mastership.Up {
 		return
 	}
-	if l.Master() || l.Linked() {
-		b.Process = l.Process
-	} else if l.Syncing() {
+	if observed.Master() || observed.Linked() {
+		b.Process = observed.Process
+	} else if observed.Syncing() {
 		b.Process = 0
 	}
 	master := c.registry.pods[leader]
 	// After a restart, the master's offsets start again, in another history.
-	if _, offset := l.Position(); master == nil || master.Position.Replid != b.history || offset >= b.offset {
+	if _, offset := observed.Position(); master == nil || master.Position.Replid != b.history || offset >= b.offset {
 		b.Since = 0
 	}
 	if master != nil && b.Since == 0 {
@@ -148,25 +148,26 @@ func (c *Controller) compare(leader string) {
 
 // self is what this pod reports about itself to the others.
 func (c *Controller) self() Peer {
-	l := c.observed.Status
-	p := Peer{Name: c.Settings.PodName, Address: Address(c.Settings), Created: c.created, Announced: Announced(c.Settings), Role: RoleOf(l), Term: c.status.Promised.Number, GaveUp: c.election.gaveUp, Leaving: c.leaving.requested(), ReadOnly: l.ReadOnly, Overflows: l.Overflows, Passwords: c.Settings.Password.Known(), Backup: c.backups, Restores: c.restore.name()}
+	observed := c.observed.Status
+	p := Peer{Name: c.Settings.PodName, Address: Address(c.Settings), Created: c.created, Announced: Announced(c.Settings), Role: RoleOf(observed), Term: c.status.Promised.Number, GaveUp: c.election.gaveUp, Leaving: c.leaving.requested(), ReadOnly: observed.ReadOnly, Overflows: observed.Overflows, Passwords: c.Settings.Password.Known(), Backup: c.backups, Restores: c.restore.name()}
 	if certs := c.Settings.TLS.Certs; certs != nil {
 		p.TLS, p.Certificates = c.Settings.Encrypts(), certs.Report()
 	}
-	p.Loading, p.Linked, p.Server = l.State != mastership.Up, l.State == mastership.Up && l.Linked(), c.serverNode()
+	p.Loading, p.Linked, p.Server = observed.State != mastership.Up, observed.State == mastership.Up && observed.Linked(), c.serverNode()
 	if m := c.machine.Record().Members; copies(m) {
 		p.Copied = m.Source
 	}
-	p.Position = data.Position{HasData: c.observed.hasData, Forks: l.Forks()}
-	p.Position.Replid, p.Position.Offset = l.Position()
+	p.Position = data.Position{HasData: c.observed.hasData, Forks: observed.Forks()}
+	p.Position.Replid, p.Position.Offset = observed.Position()
 	return p
 }
 
-func RoleOf(l *server.Status) string {
+// RoleOf returns the role of a server.
+func RoleOf(observed *server.Status) string {
 	switch {
-	case l.Process == 0 || l.Info == nil:
+	case observed.Process == 0 || observed.Info == nil:
 		return RoleNone
-	case l.Master():
+	case observed.Master():
 		return RoleMaster
 	default:
 		return RoleReplica
@@ -216,8 +217,8 @@ func Address(s settings.Settings) string {
 
 // Announced returns the "host:port" by which other servers name a pod's server to clients.
 func Announced(s settings.Settings) string {
-	if !s.Sharded() && !s.Sentinels() {
+	if !s.Sharded() && !s.HasSentinels() {
 		return ""
 	}
-	return net.JoinHostPort(s.AnnounceHost, strconv.Itoa(s.ServerAt()))
+	return net.JoinHostPort(s.AnnounceHost, strconv.Itoa(s.AnnouncedPort()))
 }

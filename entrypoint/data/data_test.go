@@ -48,10 +48,10 @@ func open(t *testing.T, persistence string) *Dir {
 	return d
 }
 
-func note(t *testing.T, d *Dir, looks ...string) {
+func update(t *testing.T, d *Dir, polls ...string) {
 	t.Helper()
-	for _, look := range looks {
-		require.NoError(t, d.Update(info.Parse(strings.ReplaceAll(look, " ", "\n")), Position{}))
+	for _, poll := range polls {
+		require.NoError(t, d.Update(info.Parse(strings.ReplaceAll(poll, " ", "\n")), Position{}))
 	}
 }
 
@@ -63,7 +63,7 @@ func TestNote(t *testing.T) {
 	}
 	tests := []struct {
 		name     string
-		looks    []string
+		polls    []string
 		want     Position
 		complete bool
 	}{
@@ -79,9 +79,9 @@ func TestNote(t *testing.T) {
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
 			d := open(t, settings.AOF)
-			note(t, d, tt.looks...)
+			update(t, d, tt.polls...)
 			require.Equal(t, tt.want, d.Position())
-			require.Equal(t, tt.complete, d.state.Complete)
+			require.Equal(t, tt.complete, d.meta.Complete)
 		})
 	}
 }
@@ -108,7 +108,7 @@ func TestStart(t *testing.T) {
 	)
 	b := Position{HasData: true, Replid: "b", Offset: 50}
 	tests := []struct {
-		name, mode, look string
+		name, mode, poll string
 		files            func(t *testing.T, d *Dir)
 		want             Start
 	}{
@@ -145,8 +145,8 @@ func TestStart(t *testing.T) {
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
 			d := open(t, tt.mode)
-			if tt.look != "" {
-				note(t, d, tt.look)
+			if tt.poll != "" {
+				update(t, d, tt.poll)
 			}
 			if tt.files != nil {
 				tt.files(t, d)
@@ -166,9 +166,9 @@ func TestStart(t *testing.T) {
 // also after a restart under an id that it made up.
 func TestDiverged(t *testing.T) {
 	d := open(t, settings.AOF)
-	note(t, d, aof+"master_replid:a master_repl_offset:50 db0:keys=1 rdb_changes_since_last_save:1")
+	update(t, d, aof+"master_replid:a master_repl_offset:50 db0:keys=1 rdb_changes_since_last_save:1")
 	// No write, but what replicas are told every few seconds.
-	note(t, d, aof+"master_replid:a master_repl_offset:64 db0:keys=1 rdb_changes_since_last_save:1")
+	update(t, d, aof+"master_replid:a master_repl_offset:64 db0:keys=1 rdb_changes_since_last_save:1")
 	successor := func(end int64) Position {
 		return Position{HasData: true, Replid: "n", Offset: 99, Forks: []Fork{{"a", end}}}
 	}
@@ -177,7 +177,7 @@ func TestDiverged(t *testing.T) {
 
 	d.writeAOF(t)
 	d.Start()
-	note(t, d, aof+"master_replid:c master_repl_offset:9 master_replid2:made-up second_repl_offset:1 db0:keys=1")
+	update(t, d, aof+"master_replid:c master_repl_offset:9 master_replid2:made-up second_repl_offset:1 db0:keys=1")
 	require.Equal(t, []Fork{{"a", 64}}, d.Position().Forks)
 	require.Equal(t, []Fork{{"a", 64}}, d.Start().Forks)
 }
@@ -185,7 +185,7 @@ func TestDiverged(t *testing.T) {
 // Writes that ended with the server's memory are in no file, and none is to be kept of them.
 func TestDivergedAfterMemoryIsLost(t *testing.T) {
 	d := open(t, settings.None)
-	note(t, d, "role:master master_replid:a master_repl_offset:50 db0:keys=1 rdb_changes_since_last_save:1")
+	update(t, d, "role:master master_replid:a master_repl_offset:50 db0:keys=1 rdb_changes_since_last_save:1")
 	other := Position{HasData: true, Replid: "n", Offset: 99, Forks: []Fork{{"a", 40}}}
 	require.True(t, d.Diverged(other))
 	d.Start()
@@ -216,7 +216,7 @@ func TestRemovesFiles(t *testing.T) {
 	var last string
 	for i := range maxPreserved + 2 {
 		d.writeSnapshot(t, "a", "1")
-		d.state.Written = int64(i)
+		d.meta.Written = int64(i)
 		var err error
 		last, err = d.Preserve()
 		require.NoError(t, err)
@@ -231,9 +231,9 @@ func TestRemovesFiles(t *testing.T) {
 
 func TestLoad(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "state")
-	var got State
+	var got Metadata
 	require.NoError(t, Load(path, &got))
-	want := State{Position: Position{Replid: "a", Offset: 3}, Process: 1<<63 + 1}
+	want := Metadata{Position: Position{Replid: "a", Offset: 3}, Process: 1<<63 + 1}
 	require.NoError(t, Save(path, want, Durable))
 	require.NoError(t, Load(path, &got))
 	require.Equal(t, want, got)
@@ -241,23 +241,23 @@ func TestLoad(t *testing.T) {
 	require.ErrorContains(t, Load(path, &got), path)
 }
 
-// An outdated State would say that nothing was lost since. No new file can be created here, as on a full disk.
+// An outdated Metadata would say that nothing was lost since. No new file can be created here, as on a full disk.
 func TestNoteOnAFullDisk(t *testing.T) {
 	d := open(t, settings.RDB)
-	note(t, d, "role:master master_replid:a master_repl_offset:1")
+	update(t, d, "role:master master_replid:a master_repl_offset:1")
 	require.NoError(t, d.MarkStopped(false))
-	require.NoError(t, os.Mkdir(d.file(StateFile)+".new", 0o700))
-	note(t, d, "role:master master_replid:a master_repl_offset:2")
+	require.NoError(t, os.Mkdir(d.file(MetadataFile)+".new", 0o700))
+	update(t, d, "role:master master_replid:a master_repl_offset:2")
 	again, err := Open(d.path, settings.RDB, 0)
 	require.NoError(t, err)
 	require.Equal(t, int64(2), again.Position().Offset)
 }
 
-// If the machine crashes soon after the server has started, the State on disk must no longer say that the server shut
+// If the machine crashes soon after the server has started, the Metadata on disk must no longer say that the server shut
 // down cleanly.
 func TestFirstNoteIsDurable(t *testing.T) {
 	d := open(t, settings.AOF)
-	note(t, d, "role:master master_replid:a master_repl_offset:1")
+	update(t, d, "role:master master_replid:a master_repl_offset:1")
 	require.Equal(t, d.start.Process, d.durable)
 }
 
@@ -271,14 +271,14 @@ func TestAdoptOnADiskThatStalls(t *testing.T) {
 	require.FileExists(t, d.file(conf.SnapshotName))
 }
 
-// A disk that stalls does not keep anybody who notes how far the data reaches.
+// A disk that stalls does not block the caller of Update.
 func TestNoteOnADiskThatStalls(t *testing.T) {
 	d := open(t, settings.RDB)
-	stalled := d.file(StateFile)
+	stalled := d.file(MetadataFile)
 	require.NoError(t, syscall.Mkfifo(stalled, 0o600)) // opened for writing, it waits for a reader
 	for _, offset := range []string{"1", "2"} {
-		look := info.Parse("role:master\nmaster_replid:a\nmaster_repl_offset:" + offset)
-		require.ErrorIs(t, d.Update(look, Position{}), errDiskStalls)
+		poll := info.Parse("role:master\nmaster_replid:a\nmaster_repl_offset:" + offset)
+		require.ErrorIs(t, d.Update(poll, Position{}), errDiskStalls)
 	}
 	reader, err := os.Open(stalled)
 	require.NoError(t, err)

@@ -20,38 +20,38 @@ import (
 	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
 )
 
-// StateFile is the name of the file with the State, beside the data.
-const StateFile = "entrypoint-data"
+// MetadataFile is the name of the file with the Metadata, beside the data.
+const MetadataFile = "entrypoint-data"
 
 // Dir is a data directory. It is used by one goroutine.
 type Dir struct {
-	Last int64 // the Unix time when the State on disk was written; 0: there was none
+	Last int64 // the Unix time when the Metadata on disk was written; 0: there was none
 
 	path        string
 	persistence string // as the settings ask for it
 	bootID      string
 	process     uint64 // number of the last server process
-	state       State
-	saved       State
-	record      Pair       // the State on disk; a Pair can be saved even if the disk is full
-	writing     sync.Mutex // held while the record is written
-	durable     uint64     // the last server process whose State was synced to the disk
+	meta        Metadata
+	saved       Metadata
+	pair        Pair       // the Metadata on disk; a Pair can be saved even if the disk is full
+	writing     sync.Mutex // held while the pair is written
+	durable     uint64     // the last server process whose Metadata was synced to the disk
 	start       Start      // of the current server
 }
 
-// Open reads the State of a directory. After an error the Dir works without it: such data never counts as complete. Process
+// Open reads the Metadata of a directory. After an error the Dir works without it: such data never counts as complete. Process
 // is the highest number of a server process in the pod's other records.
 func Open(path, persistence string, process uint64) (*Dir, error) {
 	d := &Dir{path: path, persistence: persistence, bootID: bootID()}
-	d.record.Path = d.file(StateFile)
-	if file, err := os.Stat(d.record.Path); err == nil {
+	d.pair.Path = d.file(MetadataFile)
+	if file, err := os.Stat(d.pair.Path); err == nil {
 		d.Last = file.ModTime().Unix()
 	}
-	err := d.record.Load(&d.state)
+	err := d.pair.Load(&d.meta)
 	if err != nil {
-		d.state = State{}
+		d.meta = Metadata{}
 	}
-	d.process = max(process, d.state.Process)
+	d.process = max(process, d.meta.Process)
 	return d, err
 }
 
@@ -71,44 +71,44 @@ type Start struct {
 func (d *Dir) Start() Start {
 	d.remove("temp-*.rdb", 0) // left by a server that was killed while it saved
 	d.remove("temp-*.aof", 0)
-	s := &d.state
+	m := &d.meta
 	d.process++
-	start := Start{Process: d.process, Since: d.process, AppendOnly: d.newestInAOF(), Forks: s.Forks}
+	start := Start{Process: d.process, Since: d.process, AppendOnly: d.newestInAOF(), Forks: m.Forks}
 	complete := false
 	if start.AppendOnly {
 		// A machine that went down may have lost the end of the file.
-		if s.Clean || s.Complete && s.BootID == d.bootID {
-			start.Position = s.Position
-			complete = s.Clean || s.Alone
+		if m.Clean || m.Complete && m.BootID == d.bootID {
+			start.Position = m.Position
+			complete = m.Clean || m.Alone
 		}
 	} else {
 		// The server exits if it can't load the snapshot.
 		header, err := rdb.ReadFile(d.file(conf.SnapshotName))
 		start.AppendOnly = errors.Is(err, fs.ErrNotExist) && d.persistence == settings.AOF && !d.hasAOF()
-		complete = err == nil && s.Clean && header.Replid == s.Replid && header.Offset >= s.Offset
-		if err != nil || header.Replid != s.Replid || header.Offset < s.Written {
+		complete = err == nil && m.Clean && header.Replid == m.Replid && header.Offset >= m.Offset
+		if err != nil || header.Replid != m.Replid || header.Offset < m.Written {
 			// The writes after the snapshot are lost.
-			s.Written = 0
-			s.HasData = err == nil && header.HasData
+			m.Written = 0
+			m.HasData = err == nil && header.HasData
 		}
-		if header.Replid != s.Replid {
+		if header.Replid != m.Replid {
 			start.Forks = nil
 		}
 	}
-	if complete && s.Since > 0 {
-		start.Since = s.Since
+	if complete && m.Since > 0 {
+		start.Since = m.Since
 	}
-	s.Clean = false
+	m.Clean = false
 	d.start = start
 	return start
 }
 
 func (d *Dir) newestInAOF() bool {
-	switch d.state.Files {
+	switch d.meta.Files {
 	case settings.AOF:
 		return d.hasAOF()
 	case "":
-		// There is no State.
+		// There is no Metadata.
 		_, err := os.Stat(d.file(conf.SnapshotName))
 		return d.hasAOF() && (d.persistence == settings.AOF || err != nil)
 	default:
@@ -125,28 +125,28 @@ func (d *Dir) hasAOF() bool {
 	return false
 }
 
-// Update updates the State from a server's INFO. Master is the position of its master, if it has one.
+// Update updates the Metadata from a server's INFO. Master is the position of its master, if it has one.
 func (d *Dir) Update(i info.Info, master Position) error {
-	s := &d.state
-	before := s.Position
-	if !s.update(i, d.persistence) {
+	m := &d.meta
+	before := m.Position
+	if !m.update(i, d.persistence) {
 		return nil
 	}
-	s.BootID, s.Process, s.Since = d.bootID, d.start.Process, d.start.Since
+	m.BootID, m.Process, m.Since = d.bootID, d.start.Process, d.start.Since
 	switch {
-	case s.Replid == master.Replid:
-		s.Forks = master.Forks
-	case d.start.Position.Replid != "" && s.Replid != before.Replid:
+	case m.Replid == master.Replid:
+		m.Forks = master.Forks
+	case d.start.Position.Replid != "" && m.Replid != before.Replid:
 		// The server loaded an append-only file, and continues it with a new replication id.
-		offset := s.Offset
+		offset := m.Offset
 		before.fork(before.Offset)
-		s.Position = Position{HasData: s.HasData, Replid: s.Replid, Offset: offset, Forks: before.Forks}
+		m.Position = Position{HasData: m.HasData, Replid: m.Replid, Offset: offset, Forks: before.Forks}
 	}
 	d.start.Position = Position{}
 	return d.save(Cached)
 }
 
-// errDiskStalls says that the disk takes its time. Nobody waits for it.
+// errDiskStalls means that the disk is slow. The write goes on in the background.
 var errDiskStalls = errors.New("the disk stalls")
 
 // saveTimeout is how long the goroutine that polls the server waits for the disk.
@@ -156,20 +156,20 @@ func (d *Dir) save(durability Durability) error {
 	if durability == Durable {
 		d.writing.Lock()
 		defer d.writing.Unlock()
-		return d.record.Save(d.state, durability)
+		return d.pair.Save(d.meta, durability)
 	}
-	if reflect.DeepEqual(d.saved, d.state) {
+	if reflect.DeepEqual(d.saved, d.meta) {
 		return nil
 	}
 	if !d.writing.TryLock() {
 		return errDiskStalls
 	}
-	state := d.state
+	state := d.meta
 	state.Forks = slices.Clone(state.Forks)
 	done := make(chan error, 1)
 	go func() {
-		// After a crash of the machine, the State of an earlier process would say that the server shut down cleanly.
-		err := d.record.Save(state, Durability(state.Process > d.durable))
+		// After a crash of the machine, the Metadata of an earlier process would say that the server shut down cleanly.
+		err := d.pair.Save(state, Durability(state.Process > d.durable))
 		if err == nil {
 			d.durable = state.Process
 		}
@@ -199,7 +199,7 @@ func (d *Dir) LoadRestored() error {
 	if d.persistence == settings.AOF {
 		name = conf.AppendFile
 	}
-	d.state = State{Files: d.persistence}
+	d.meta = Metadata{Files: d.persistence}
 	if err := d.save(Durable); err != nil { // no server is running that would have to wait
 		return err
 	}
@@ -235,33 +235,33 @@ func (d *Dir) IsFree(need int64) bool {
 // Clear deletes the data files. The running server must write new ones.
 func (d *Dir) Clear() error {
 	d.Drop()
-	d.state.Files, d.state.Complete, d.state.Clean = settings.RDB, false, false
+	d.meta.Files, d.meta.Complete, d.meta.Clean = settings.RDB, false, false
 	return d.save(Cached)
 }
 
 // Complete reports whether the append-only file has every write up to the last Update.
-func (d *Dir) Complete() bool { return d.state.Complete }
+func (d *Dir) Complete() bool { return d.meta.Complete }
 
 // Position returns the position of the data at the last Update.
-func (d *Dir) Position() Position { return d.state.Position }
+func (d *Dir) Position() Position { return d.meta.Position }
 
 // MarkStopped records that a server shut down cleanly, and whether it saved a snapshot at the end.
 func (d *Dir) MarkStopped(snapshot bool) error {
-	s := &d.state
-	s.Clean = s.Complete
+	m := &d.meta
+	m.Clean = m.Complete
 	if snapshot {
 		header, err := rdb.ReadFile(d.file(conf.SnapshotName))
 		if err != nil {
 			return fmt.Errorf("read the last snapshot: %w", err)
 		}
-		s.Clean = header.Replid == s.Replid && header.Offset >= s.Offset
-		s.Files, s.Offset = settings.RDB, max(s.Offset, header.Offset)
+		m.Clean = header.Replid == m.Replid && header.Offset >= m.Offset
+		m.Files, m.Offset = settings.RDB, max(m.Offset, header.Offset)
 	}
 	return d.save(Durable)
 }
 
 // Diverged reports whether this server accepted writes as master that the other one does not have.
-func (d *Dir) Diverged(other Position) bool { return !d.state.writtenPosition().Within(other) }
+func (d *Dir) Diverged(other Position) bool { return !d.meta.writtenPosition().Within(other) }
 
 // maxPreserved is how many snapshots are kept of writes that no other pod had: more could fill
 // the volume.
@@ -269,12 +269,12 @@ const maxPreserved = 3
 
 // Preserve renames the snapshot that was just saved, because it has writes that no other pod has. It returns the new name.
 func (d *Dir) Preserve() (string, error) {
-	name := fmt.Sprintf("diverged-%s-%d.rdb", d.state.Replid, max(d.state.Written, d.state.Offset))
+	name := fmt.Sprintf("diverged-%s-%d.rdb", d.meta.Replid, max(d.meta.Written, d.meta.Offset))
 	if err := os.Rename(d.file(conf.SnapshotName), d.file(name)); err != nil {
 		return "", fmt.Errorf("keep the writes that no other pod has: %w", err)
 	}
 	d.remove("diverged-*.rdb", maxPreserved)
-	d.state.Written, d.state.HasData = 0, false
+	d.meta.Written, d.meta.HasData = 0, false
 	return name, d.save(Cached)
 }
 

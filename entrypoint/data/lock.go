@@ -43,7 +43,7 @@ func Lock(dir, owner string) (*os.File, error) {
 	case err != nil:
 		err = fmt.Errorf("lock the data directory: %w", err)
 	default:
-		// On a full disk the name is missing.
+		// On a full disk, the owner's name is missing.
 		_ = file.Truncate(0)
 		_, _ = file.WriteAt([]byte(owner+"\n"), 0)
 		return file, nil

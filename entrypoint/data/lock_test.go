@@ -20,7 +20,7 @@ func TestLock(t *testing.T) {
 	dir := t.TempDir()
 	lock, err := Lock(dir, "hv-master-0 10.0.0.1")
 	require.NoError(t, err)
-	children := process.Children{Held: lock}
+	children := process.Children{Inherited: lock}
 	server, err := children.Start("/bin/sleep", io.Discard, "60")
 	require.NoError(t, err)
 	for range 2 {

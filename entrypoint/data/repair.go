@@ -23,23 +23,23 @@ const damaged = ".damaged"
 // Recover replaces files that the server could not load by others, if no data is lost by that. It returns what it did, or
 // "".
 func (d *Dir) Recover() (done string, err error) {
-	s := &d.state
+	m := &d.meta
 	clean := d.start.Since < d.start.Process // before the server tried to load the files
 	if !d.start.AppendOnly {
-		if !s.Complete || !d.hasAOF() {
+		if !m.Complete || !d.hasAOF() {
 			return "", nil
 		}
-		s.Files, s.Clean = settings.AOF, clean
+		m.Files, m.Clean = settings.AOF, clean
 		return "the append-only file has the same data as the snapshot", d.setAside(conf.SnapshotName)
 	}
 	// A master's offset grows even without writes.
-	has := s.Offset
-	if s.Written > 0 {
-		has = s.Written
+	has := m.Offset
+	if m.Written > 0 {
+		has = m.Written
 	}
 	header, err := rdb.ReadFile(d.file(conf.SnapshotName))
-	if err == nil && s.Replid != "" && header.Replid == s.Replid && header.Offset >= has && intactSnapshot(d.file(conf.SnapshotName)) {
-		s.Files, s.Clean = settings.RDB, clean
+	if err == nil && m.Replid != "" && header.Replid == m.Replid && header.Offset >= has && intactSnapshot(d.file(conf.SnapshotName)) {
+		m.Files, m.Clean = settings.RDB, clean
 		return "the snapshot has the same data as the append-only file", d.setAside(conf.AppendDir, conf.AppendFile)
 	}
 	found, later, err := d.findDamage()
@@ -65,7 +65,7 @@ func (d *Dir) SetAside() error {
 	if d.newestInAOF() {
 		names = []string{conf.AppendDir, conf.AppendFile}
 	}
-	d.state = State{}
+	d.meta = Metadata{}
 	return d.setAside(names...)
 }
 
@@ -111,7 +111,7 @@ func (d *Dir) Repair() (r Repaired, err error) {
 	if err := copyFile(found.path, found.good, d.file(fmt.Sprintf("%s.%d%s", r.File, r.Kept, damaged))); err != nil {
 		return r, fmt.Errorf("keep the damaged rest: %w", err)
 	}
-	if err := d.forget(later); err != nil {
+	if err := d.removeFromManifest(later); err != nil {
 		return r, err
 	}
 	for _, path := range later {
@@ -121,8 +121,8 @@ func (d *Dir) Repair() (r Repaired, err error) {
 			return r, fmt.Errorf("keep what came after the damage: %w", err)
 		}
 	}
-	// The saved State does not describe the repaired data.
-	d.state = State{Files: settings.AOF}
+	// The saved Metadata does not describe the repaired data.
+	d.meta = Metadata{Files: settings.AOF}
 	return r, errors.Join(os.Truncate(found.path, found.good), d.save(Cached))
 }
 
@@ -176,8 +176,8 @@ func manifestLine(line string) (name, kind string) {
 	return name, kind
 }
 
-// forget removes parts from the list of those that a server loads.
-func (d *Dir) forget(paths []string) error {
+// removeFromManifest removes parts from the list of those that a server loads.
+func (d *Dir) removeFromManifest(paths []string) error {
 	if len(paths) == 0 {
 		return nil
 	}

@@ -164,7 +164,7 @@ func TestNothingToRepairWith(t *testing.T) {
 
 // Another file is used only if nothing is lost by that.
 func TestHeal(t *testing.T) {
-	const look = aof + "master_replid:b master_repl_offset:50 db0:keys=1 rdb_changes_since_last_save:1"
+	const poll = aof + "master_replid:b master_repl_offset:50 db0:keys=1 rdb_changes_since_last_save:1"
 	header := func(offset string) string {
 		return snapshotOf("\xfa\x07repl-id\x01b\xfa\x0brepl-offset\x02" + offset + "\xfe")
 	}
@@ -180,7 +180,7 @@ func TestHeal(t *testing.T) {
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
 			d := open(t, settings.AOF)
-			note(t, d, look)
+			update(t, d, poll)
 			d.parts(t, snapshotOf("x"), set+"garbage")
 			if tt.snapshot != "" {
 				require.NoError(t, os.WriteFile(d.file(conf.SnapshotName), []byte(tt.snapshot), 0o600))

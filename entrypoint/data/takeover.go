@@ -22,7 +22,7 @@ var dataFiles = []string{conf.SnapshotName, conf.AppendDir, conf.AppendFile}
 // first time. It returns the path of what it copied, or "". The other server's files stay as they are, and keep room to
 // grow: it may still run.
 func TakeOver(volume, dir string) (from string, err error) {
-	for _, name := range append([]string{StateFile}, dataFiles...) {
+	for _, name := range append([]string{MetadataFile}, dataFiles...) {
 		if _, err := os.Lstat(filepath.Join(dir, name)); !errors.Is(err, fs.ErrNotExist) {
 			return "", err // this release has its own data
 		}

@@ -15,18 +15,18 @@ import (
 
 const (
 	askEvery = time.Millisecond
-	// syncWait limits how long writes are held for the target to catch up.
+	// syncWait limits how long writes are paused for the target to catch up.
 	syncWait = 3 * time.Second
-	// HeldFor is how long the master may hold writes. Within Margin after that, the caller has to release or refuse them:
+	// MaxPause is how long the master may pause writes. Within Margin after that, the caller has to resume or refuse them:
 	// the server soon executes them by itself.
-	HeldFor = 2 * syncWait
-	Margin  = time.Second
+	MaxPause = 2 * syncWait
+	Margin   = time.Second
 )
 
-// Run makes a master hold writes, and returns once one of its replicas has all earlier ones. The replica's address is as
-// the master lists it. Run calls held as soon as writes are held. They stay held until CLIENT UNPAUSE, also after an error,
-// but not for much longer than HeldFor.
-func Run(ctx context.Context, from, to resp.Options, held func()) error {
+// Run makes a master pause writes, and returns once one of its replicas has all earlier ones. The replica's address is as
+// the master lists it. Run calls paused as soon as writes are paused. They stay paused until CLIENT UNPAUSE, also after an error,
+// but not for much longer than MaxPause.
+func Run(ctx context.Context, from, to resp.Options, paused func()) error {
 	server, err := resp.Dial(ctx, from)
 	if err != nil {
 		return fmt.Errorf("reach the master: %w", err)
@@ -38,7 +38,7 @@ func Run(ctx context.Context, from, to resp.Options, held func()) error {
 		return fmt.Errorf("reach the target: %w", err)
 	}
 	defer target.Close()
-	return Transfer(ctx, server, target, to.Addr, clock{time.Now()}, held)
+	return Transfer(ctx, server, target, to.Addr, clock{time.Now()}, paused)
 }
 
 // Conn is a connection to a server: see resp.Conn.
@@ -47,7 +47,7 @@ type Conn interface {
 	Send(ctx context.Context, args ...string) error
 }
 
-// Clock is the time. In the simulation, it has one of its own.
+// Clock provides the time. The simulation has its own.
 type Clock interface {
 	Now() time.Duration
 	Sleep(time.Duration)
@@ -60,15 +60,15 @@ func (c clock) Now() time.Duration { return time.Since(c.began) }
 func (c clock) Sleep(d time.Duration) { time.Sleep(d) }
 
 // Transfer is Run with connections to the master and to the target, whose address is given.
-func Transfer(ctx context.Context, server, target Conn, address string, clock Clock, held func()) error {
+func Transfer(ctx context.Context, server, target Conn, address string, clock Clock, paused func()) error {
 	if _, err := checkSync(ctx, server, target, address); err != nil {
 		return err
 	}
-	pause := strconv.FormatInt((HeldFor + 2*Margin).Milliseconds(), 10)
+	pause := strconv.FormatInt((MaxPause + 2*Margin).Milliseconds(), 10)
 	_, err := server.Do(ctx, "CLIENT", "PAUSE", pause, "WRITE")
-	held() // also if the answer is late: the server may have done it
+	paused() // also if the answer is late: the server may have done it
 	if err != nil {
-		return fmt.Errorf("hold writes: %w", err)
+		return fmt.Errorf("pause writes: %w", err)
 	}
 	last, err := checkSync(ctx, server, target, address)
 	if err != nil {

@@ -9,7 +9,7 @@
 //     a pre-vote to all others.
 //  4. The pod with the most recent data becomes a candidate in a new term. It needs the votes of
 //     a majority, and enough of the voters must have lost nothing.
-//  5. In a planned handover the master holds writes until the successor has all earlier ones.
+//  5. In a planned handover the master pauses writes until the successor has all earlier ones.
 //     Then follows an election that only the successor can win.
 //  6. If no pod holds data, a release may begin with a backup. The elected master loads it before its
 //     server is promoted, so no two pods ever load it.

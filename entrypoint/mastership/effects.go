@@ -15,7 +15,7 @@ type Effects struct {
 	Want       Want
 	Disconnect []string // close the replication connections of these pods to this server
 	Kill       bool     // SIGKILL the server's process; the agent starts it again, detached
-	Handover   string   // hold writes, wait until this pod has all earlier ones, and report HandoverEnded
+	Handover   string   // pause writes, wait until this pod has all earlier ones, and report HandoverEnded
 	Snapshot   bool     // save a snapshot now: this pod may be the last one with the data
 
 	// Restore: this pod was elected master of a release without data. Load the backup into its server, and report

@@ -94,7 +94,7 @@ const (
 // HandoverEnded is the result of Effects.Handover.
 type HandoverEnded struct {
 	Term Term // in which it began
-	Done bool // the successor has all data, and this pod's server holds all writes
+	Done bool // the successor has all data, and this pod's server pauses all writes
 }
 
 // Order is a command of an operator, or of the agent.

@@ -41,14 +41,14 @@ func TestVotesAfterItsServerIsDetached(t *testing.T) {
 	require.Equal(t, Detached, out.Want.Role, "its master has finished")
 	require.True(t, out.Poll)
 
-	look := Server{Process: 1, State: Up, Since: 1, History: "h", Offset: 100}
+	poll := Server{Process: 1, State: Up, Since: 1, History: "h", Offset: 100}
 	require.Empty(t, answers(m.Step(now+2, request(2, 100)), Vote))
-	look.Asked = now
-	require.Empty(t, answers(m.Step(now+3, &look), Vote), "this look began before")
-	look.Asked, look.Source = now+4, "a"
-	require.Empty(t, answers(m.Step(now+5, &look), Vote), "it still follows the old master")
-	look.Asked, look.Source = now+6, ""
-	require.Len(t, answers(m.Step(now+7, &look), Vote), 1)
+	poll.Asked = now
+	require.Empty(t, answers(m.Step(now+3, &poll), Vote), "this poll began before")
+	poll.Asked, poll.Source = now+4, "a"
+	require.Empty(t, answers(m.Step(now+5, &poll), Vote), "it still follows the old master")
+	poll.Asked, poll.Source = now+6, ""
+	require.Len(t, answers(m.Step(now+7, &poll), Vote), 1)
 }
 
 // A vote binds for VoteTime, unless its candidate gives up.

@@ -2,7 +2,7 @@ package mastership
 
 import "time"
 
-// handover is a planned change of the master. The successor agrees, and the master holds writes until the successor
+// handover is a planned change of the master. The successor agrees, and the master pauses writes until the successor
 // has all earlier ones. Then follows an election that only the successor can win.
 type handover struct {
 	to      string

@@ -12,7 +12,7 @@ func leader(now time.Duration) prompt { return leaderOf(three, now) }
 
 func leaderOf(members Members, now time.Duration) prompt {
 	m, replicas := elected(members, now)
-	look(m, now, 100, replicas...)
+	poll(m, now, 100, replicas...)
 	for _, e := range members.Pods[1:] {
 		if e.Data {
 			follows(m, e.Pod, now, 100)
@@ -52,7 +52,7 @@ func witnesses(m prompt, pod string, now time.Duration) Effects {
 	})
 }
 
-func look(m prompt, now time.Duration, offset int64, replicas ...string) Effects {
+func poll(m prompt, now time.Duration, offset int64, replicas ...string) Effects {
 	return m.Step(now, &Server{Asked: now, Process: 1, State: Up, Since: 1, Master: true, History: "i", Offset: offset, Replicas: replicas})
 }
 
@@ -85,16 +85,16 @@ func TestRemovesASilentMember(t *testing.T) {
 
 	now += removeAfter
 	follows(m, "b", now, 150)
-	require.Equal(t, []string{"c"}, look(m, now+1, 200, "b", "c").Disconnect)
+	require.Equal(t, []string{"c"}, poll(m, now+1, 200, "b", "c").Disconnect)
 	require.Equal(t, "abc", pods(m), "c may still confirm a write")
-	look(m, now+2, 210, "b")
+	poll(m, now+2, 210, "b")
 	require.Equal(t, "abc", pods(m), "b does not have everything yet")
 	follows(m, "b", now+3, 210)
 	require.Equal(t, "ab", pods(m))
 
 	now += removeAfter
-	look(m, now+4, 220, "b")
-	look(m, now+5, 220)
+	poll(m, now+4, 220, "b")
+	poll(m, now+5, 220)
 	require.Equal(t, "ab", pods(m), "the last change is not stored yet")
 }
 
@@ -105,7 +105,7 @@ func TestFixedMasterKeepsItsLastReplicas(t *testing.T) {
 	m.config.Failover = false
 	pass := func(answer ...string) {
 		for end := now + removeAfter + 4*fastHeartbeat; now < end; now += fastHeartbeat {
-			look(m, now, 100, answer...)
+			poll(m, now, 100, answer...)
 			for _, pod := range answer {
 				follows(m, pod, now, 100)
 			}
@@ -125,14 +125,14 @@ func TestFixedMasterTakesBackAnEmptyReplica(t *testing.T) {
 	m.config.Failover = false
 	for range 4 { // they lose their votes
 		now += fastHeartbeat
-		look(m, now, 100, "b", "c")
+		poll(m, now, 100, "b", "c")
 		follows(m, "b", now, 100)
 		follows(m, "c", now, 100)
 	}
 	now += removeAfter
 	for range 4 {
 		now += fastHeartbeat
-		look(m, now, 100)
+		poll(m, now, 100)
 		empty := promise(m, "b", now, 0)
 		empty.State = State{ID: 2}
 		m.Step(now, empty)
@@ -148,8 +148,8 @@ func TestKeepsASuccessorThatFallsSilent(t *testing.T) {
 	m.leading.handover = handover{to: "c", running: true}
 	now += removeAfter
 	follows(m, "b", now, 150)
-	look(m, now+1, 200, "b", "c")
-	look(m, now+2, 210, "b")
+	poll(m, now+1, 200, "b", "c")
+	poll(m, now+2, 210, "b")
 	follows(m, "b", now+3, 210)
 	require.Equal(t, "abc", pods(m))
 }
@@ -159,7 +159,7 @@ func TestKeepsTheListWithoutTheLease(t *testing.T) {
 	now := 2 * LeaseTime
 	m := leader(now)
 	now += LeaseTime
-	out := look(m, now, 200)
+	out := poll(m, now, 200)
 	require.Equal(t, StateFenced, m.Status().State)
 	require.True(t, out.Want.Frozen, "the server did not confirm the fence")
 	require.Equal(t, Fenced, out.Want.MinReplicas)
@@ -185,8 +185,8 @@ func TestKeepsTheListWhileMostAreSilent(t *testing.T) {
 	m := leaderOf(five, now)
 	now += removeAfter
 	follows(m, "b", now, 200)
-	look(m, now+1, 200, "b", "c", "d", "e")
-	look(m, now+2, 200, "b")
+	poll(m, now+1, 200, "b", "c", "d", "e")
+	poll(m, now+2, 200, "b")
 	follows(m, "b", now+3, 200)
 	require.Equal(t, "abcde", pods(m))
 }
@@ -217,7 +217,7 @@ func TestReplacesAHungServerOnceItsReplicaIsDetached(t *testing.T) {
 	now := 2 * LeaseTime
 	a, _ := elected(witness, now)
 	b := voter(now)
-	look(a, now, 100)
+	poll(a, now, 100)
 	now += fastHeartbeat
 	beat := answers(a.Step(now, Tick{}), Heartbeat)[0]
 	answer := answers(b.Step(now, &beat), Answer)[0]
@@ -341,14 +341,14 @@ func TestGoesOnWithoutWitnesses(t *testing.T) {
 	m := leaderOf(listOf(map[string]string{"a": "vd", "b": "vd", "w": "v", "x": "v", "y": "v"}), now)
 	require.Equal(t, "abwxy", pods(m))
 	for end := now + 2*LeaseTime; now < end; now += HeartbeatInterval {
-		look(m, now, 100, "b")
+		poll(m, now, 100, "b")
 		follows(m, "b", now, 100)
 		require.Greater(t, m.Target().Until, now)
 	}
 	require.Equal(t, "ab", pods(m))
 	now += removeAfter
-	look(m, now, 100, "b")
-	look(m, now+1, 100)
+	poll(m, now, 100, "b")
+	poll(m, now+1, 100)
 	require.Equal(t, "a", pods(m), "and then b as well")
 	m.Step(now+2, Tick{})
 	require.Equal(t, forever, m.Target().Until)
@@ -360,7 +360,7 @@ func TestGoesOnWhileWitnessesAreLost(t *testing.T) {
 	m := leaderOf(listOf(map[string]string{"a": "vd", "b": "vd", "w": "v", "x": "v", "y": "v"}), now)
 	lost := map[string]time.Duration{"w": now, "x": now + HeartbeatInterval, "y": now + HeartbeatInterval}
 	for end := now + 3*LeaseTime; now < end; now += fastHeartbeat {
-		look(m, now, 100, "b")
+		poll(m, now, 100, "b")
 		follows(m, "b", now, 100)
 		for pod, at := range lost {
 			if now <= at {
@@ -393,8 +393,8 @@ func TestGoesOnWithoutTheOneThatJustJoined(t *testing.T) {
 	m.Step(now, &Message{Kind: Answer, From: "b", To: "a", Term: term(2, "a"), Promised: term(2, "a"), At: 1, Echo: now, State: State{ID: 1}})
 	require.Equal(t, "ab", pods(m))
 	now += removeAfter
-	look(m, now, 100)
-	look(m, now+1, 100)
+	poll(m, now, 100)
+	poll(m, now+1, 100)
 	require.Equal(t, "a", pods(m))
 }
 
@@ -404,7 +404,7 @@ func TestMoreReplicasConfirm(t *testing.T) {
 	m := leaderOf(five, now)
 	require.Equal(t, 2, m.Target().Acks)
 	answer := func(offset int64) {
-		look(m, now, 200, "b", "c", "d", "e")
+		poll(m, now, 200, "b", "c", "d", "e")
 		for _, pod := range []string{"b", "c", "d", "e"} {
 			follows(m, pod, now, offset)
 		}
@@ -425,11 +425,11 @@ func TestOneMoreConfirmsUntilTheListIsKnown(t *testing.T) {
 		members := listOf(map[string]string{"a": "vd", "b": "vd", "c": "vd"})
 		members.Pods[0].ID = id
 		m, replicas := elected(members, now)
-		look(m, now, 100, replicas...)
+		poll(m, now, 100, replicas...)
 		require.Equal(t, 2, m.Target().Acks)
 		for range 3 {
 			now += HeartbeatInterval
-			look(m, now, 100, replicas...)
+			poll(m, now, 100, replicas...)
 			follows(m, "b", now, 100)
 			follows(m, "c", now, 100)
 		}
@@ -443,7 +443,7 @@ func TestLetsNoPodGoBeforeAllHaveAnswered(t *testing.T) {
 		now := 2 * LeaseTime
 		m, replicas := elected(listOf(map[string]string{"a": "vd", "b": "v", "c": "vd"}), now)
 		now += HeartbeatInterval / 2
-		look(m, now, 100, replicas...)
+		poll(m, now, 100, replicas...)
 		if all {
 			witnesses(m, "b", now)
 		}
@@ -461,7 +461,7 @@ func TestFollowersOutsideConfirmNothing(t *testing.T) {
 	now := 2 * LeaseTime
 	m := leader(now)
 	before := m.Target().Acks
-	look(m, now, 100, "b", "c", "192.0.2.7")
+	poll(m, now, 100, "b", "c", "192.0.2.7")
 	require.Equal(t, before+1, m.Target().Acks)
 }
 
@@ -484,7 +484,7 @@ func TestKeepsTheLossOfASuccessor(t *testing.T) {
 			Members: Members{Version: m.Record().Members.Version}, State: State{ID: 1, Losses: 7},
 		})
 		now += time.Millisecond
-		look(m, now, 100, "c")
+		poll(m, now, 100, "c")
 		follows(m, "c", now, 100)
 		cleared := uint64(0)
 		for _, beat := range answers(m.Step(now+HeartbeatInterval, Tick{}), Heartbeat) {
@@ -500,8 +500,8 @@ func TestKeepsTheLossOfASuccessor(t *testing.T) {
 func TestCountsAReplicaOnce(t *testing.T) {
 	now := 2 * LeaseTime
 	m := leader(now)
-	look(m, now, 100, "b", "c")
+	poll(m, now, 100, "b", "c")
 	acks := m.Target().Acks
-	look(m, now, 100, "b", "b", "c")
+	poll(m, now, 100, "b", "b", "c")
 	require.Equal(t, acks+1, m.Target().Acks)
 }

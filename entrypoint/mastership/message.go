@@ -43,7 +43,7 @@ const (
 type State struct {
 	ID       uint64        `json:"id"` // of its record
 	Position Position      `json:"position,omitzero"`
-	Polled   time.Duration `json:"looked,omitempty"`   // At of the last heartbeat before the poll that this state is from; 0 if the server was not in the desired state yet
+	Polled   time.Duration `json:"polled,omitempty"`   // At of the last heartbeat before the poll that this state is from; 0 if the server was not in the desired state yet
 	InSync   bool          `json:"inSync,omitempty"`   // its server has caught up with its master, and the link is up
 	Losses   uint64        `json:"losses,omitempty"`   // as in Record
 	Served   Served        `json:"served,omitzero"`    // as in Record
@@ -75,7 +75,7 @@ type Lease struct {
 	Alone   bool          `json:"alone,omitempty"`   // there was no replica yet: with the first one the server changes its replication id
 	Cleared uint64        `json:"cleared,omitempty"` // see Record.Cleared
 	Spare   bool          `json:"spare,omitempty"`   // enough other pods have everything that the receiver may have
-	Poll    bool          `json:"look,omitempty"`    // poll the server, and answer again
+	Poll    bool          `json:"poll,omitempty"`    // poll the server, and answer again
 	Join    bool          `json:"join,omitempty"`    // the receiver may replicate: a majority knows it as a member, and the master is promoted
 	Hung    bool          `json:"hung,omitempty"`    // the master's server hangs: do not begin a full sync from it, which would drop the receiver's data
 	Go      bool          `json:"go,omitempty"`      // the receiver may exit now

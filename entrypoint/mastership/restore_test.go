@@ -50,7 +50,7 @@ func TestMasterRestores(t *testing.T) {
 	m := prompt{New(config, Record{}, 0)}
 	now := 2 * LeaseTime
 	m.Step(now, Pods{{Name: "a", Expected: true, Presence: Exists}})
-	look := func(process uint64, state ServerState, empty bool) Effects {
+	poll := func(process uint64, state ServerState, empty bool) Effects {
 		now += 10 * time.Millisecond
 		return m.Step(now, &Server{Asked: now, Process: process, State: state, Since: process, History: "h", Empty: empty})
 	}
@@ -61,10 +61,10 @@ func TestMasterRestores(t *testing.T) {
 		require.Equal(t, StateWaiting, m.Status().State)
 		require.Empty(t, m.Status().Leader)
 	}
-	waits(look(1, Up, true))
-	waits(look(0, Down, true))
-	waits(look(2, Loading, true))
-	waits(look(2, Up, false))
+	waits(poll(1, Up, true))
+	waits(poll(0, Down, true))
+	waits(poll(2, Loading, true))
+	waits(poll(2, Up, false))
 
 	again := prompt{New(config, m.Record(), now)}
 	now += 2 * LeaseTime

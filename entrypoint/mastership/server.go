@@ -170,7 +170,7 @@ func (m *Machine) positionFinal(candidate string) bool {
 	s := &m.server
 	switch {
 	case m.config.Witness, m.successor == candidate && (m.successor == m.config.Pod || m.endedTerm.Pod == m.config.Pod):
-		// After a handover the old master's server holds writes.
+		// After a handover the old master's server pauses writes.
 		return true
 	case s.State == Down || s.State == Loading:
 		// Without failover, the master waits for its own data.

@@ -202,11 +202,11 @@ func TestSyncedBeforeTheMasterToldOfItsHistory(t *testing.T) {
 func TestTellsThatItsHistoryGetsAnotherID(t *testing.T) {
 	now := 2 * LeaseTime
 	m, replicas := elected(three, now)
-	look(m, now, 100)
+	poll(m, now, 100)
 	alone := func(e Effects) bool { return answers(e, Heartbeat)[0].Lease.Alone }
 	follows(m, "b", now, 100)
 	require.True(t, alone(m.Step(now+HeartbeatInterval, Tick{})))
-	look(m, now+HeartbeatInterval, 100, replicas...)
+	poll(m, now+HeartbeatInterval, 100, replicas...)
 	require.False(t, alone(m.Step(now+2*HeartbeatInterval, Tick{})))
 }
 

@@ -7,8 +7,8 @@ func (w writer) endpoint(s Pod) {
 	if s.Endpoint == nil {
 		return
 	}
-	w.one("valkey_leaving", gauge, "1 while the pod stops.", truth(s.Leaving))
-	w.one("valkey_fenced", gauge, "1 while this master refuses writes because too few replicas acknowledge them.", truth(s.Fenced))
+	w.one("valkey_leaving", gauge, "1 while the pod stops.", bit(s.Leaving))
+	w.one("valkey_fenced", gauge, "1 while this master refuses writes because too few replicas acknowledge them.", bit(s.Fenced))
 	w.one("valkey_divergences_total", counter, "Times that writes of this pod which no other had were saved to a file before they were dropped.", s.Diverged)
 	w.one("valkey_writes_lost_timestamp_seconds", gauge, "Time when this pod became master although the data of a later master was gone; 0 if it never did.", s.Lost)
 	p := *s.Endpoint

@@ -13,9 +13,9 @@ import (
 // exporter writes metrics with redis_exporter's names.
 func (w writer) exporter(s Pod) {
 	i := s.Info
-	w.one("redis_up", gauge, "", truth(s.Up))
+	w.one("redis_up", gauge, "", bit(s.Up))
 	if s.Slots != nil {
-		w.one("redis_cluster_state", gauge, "", truth(s.Slots.Covered == slot.Count))
+		w.one("redis_cluster_state", gauge, "", bit(s.Slots.Covered == slot.Count))
 	}
 	if i == nil {
 		return
@@ -26,7 +26,7 @@ func (w writer) exporter(s Pod) {
 	w.with("redis_instance_info", i, 1, "role", "redis_version", "redis_build_id", "redis_mode", "os", "maxmemory_policy",
 		"tcp_port", "run_id", "process_id", "master_replid", "valkey_version", "valkey_release_stage")
 	if i["role"] == "slave" {
-		w.with("redis_master_link_up", i, truth(i["master_link_status"] == "up"), "master_host", "master_port")
+		w.with("redis_master_link_up", i, bit(i["master_link_status"] == "up"), "master_host", "master_port")
 		w.with("redis_master_last_io_seconds_ago", i, i.Int("master_last_io_seconds_ago"), "master_host", "master_port")
 		w.with("redis_master_sync_in_progress", i, i.Int("master_sync_in_progress"), "master_host", "master_port")
 	}

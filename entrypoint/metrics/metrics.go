@@ -86,8 +86,8 @@ var fields = []struct {
 	{metric{"total_net_input_bytes", "valkey_net_input_bytes_total", counter, "Bytes received."}, "redis_net_input_bytes_total"},
 	{metric{"total_net_output_bytes", "valkey_net_output_bytes_total", counter, "Bytes sent."}, "redis_net_output_bytes_total"},
 	{metric{"total_error_replies", "valkey_error_replies_total", counter, "Commands answered with an error."}, ""},
-	{metric{"keyspace_hits", "valkey_keyspace_hits_total", counter, "Look-ups of keys that were there."}, "redis_keyspace_hits_total"},
-	{metric{"keyspace_misses", "valkey_keyspace_misses_total", counter, "Look-ups of keys that were not."}, "redis_keyspace_misses_total"},
+	{metric{"keyspace_hits", "valkey_keyspace_hits_total", counter, "Lookups of keys that exist."}, "redis_keyspace_hits_total"},
+	{metric{"keyspace_misses", "valkey_keyspace_misses_total", counter, "Lookups of keys that do not exist."}, "redis_keyspace_misses_total"},
 	{metric{"evicted_keys", "valkey_evicted_keys_total", counter, "Keys evicted for the limit of memory."}, "redis_evicted_keys_total"},
 	{metric{"expired_keys", "valkey_expired_keys_total", counter, "Keys that expired."}, "redis_expired_keys_total"},
 	{metric{"loading", "valkey_loading", gauge, "1 while the server loads data."}, ""},
@@ -166,7 +166,7 @@ func (w writer) one(name, kind, help string, value any) {
 func (w writer) field(i info.Info, m metric) {
 	value := i[m.field]
 	if value == "ok" || value == "err" {
-		value = strconv.Itoa(truth(value == "ok"))
+		value = strconv.Itoa(bit(value == "ok"))
 	}
 	if value != "" && m.name != "" {
 		w.one(m.name, m.kind, m.help, value)
@@ -178,17 +178,17 @@ func (w writer) labelled(name, key, value string, figure any) {
 }
 
 func (w writer) pod(s Pod) {
-	w.one("valkey_up", gauge, "1 if the server answers.", truth(s.Up))
+	w.one("valkey_up", gauge, "1 if the server answers.", bit(s.Up))
 	w.head("valkey_info", gauge, "Engine and release of the server.")
 	fmt.Fprintf(w, "valkey_info{engine=%s,release=%s} 1\n", label(s.Engine), label(s.Release))
 	w.head("valkey_role", gauge, "1 for the server's role.")
 	fmt.Fprintf(w, "valkey_role{role=%s} 1\n", label(s.Role))
-	w.one("valkey_ready", gauge, "1 if the pod is ready.", truth(s.Ready))
-	w.one("valkey_holding", gauge, "1 while there is no master, and pods are missing that an election needs.", truth(s.Waiting))
+	w.one("valkey_ready", gauge, "1 if the pod is ready.", bit(s.Ready))
+	w.one("valkey_holding", gauge, "1 while there is no master, and pods are missing that an election needs.", bit(s.Waiting))
 	w.one("valkey_term", gauge, "Number of the mastership that this pod follows.", s.Term)
 	w.one("valkey_restarts_total", counter, "Restarts of the server in place, after it died.", s.Restarts)
 	w.one("valkey_failed_full_syncs_total", counter, "Full resyncs from the master that failed.", s.FailedSyncs)
-	w.one("valkey_old_password_connections", gauge, "Connections of clients that logged in with the password before.", s.OldLogins)
+	w.one("valkey_old_password_connections", gauge, "Connections of clients that logged in with an old password.", s.OldLogins)
 	w.head("valkey_handovers_total", counter, "Handovers of mastership from this pod, by result.")
 	for _, result := range []string{"done", "failed"} {
 		w.labelled("valkey_handovers_total", "result", result, s.Handovers[result])
@@ -207,14 +207,14 @@ func (w writer) slots(s *Slots) {
 	}
 	w.one("valkey_cluster_slots", gauge, "Slots whose keys this server serves.", s.Served)
 	w.one("valkey_cluster_slots_covered", gauge, "Slots that any server serves: 16384 if none is missing.", s.Covered)
-	w.one("valkey_cluster_slots_moving", gauge, "1 while this pod gives slots to another shard.", truth(s.Moving))
+	w.one("valkey_cluster_slots_moving", gauge, "1 while this pod gives slots to another shard.", bit(s.Moving))
 }
 
 func (w writer) replication(s Pod) {
 	switch s.Role {
 	case "replica":
-		w.one("valkey_master_link_up", gauge, "1 if this replica's link to its master is up.", truth(s.Info["master_link_status"] == "up"))
-		w.one("valkey_master_sync_in_progress", gauge, "1 during a full sync from the master.", truth(s.Info.Is("master_sync_in_progress")))
+		w.one("valkey_master_link_up", gauge, "1 if this replica's link to its master is up.", bit(s.Info["master_link_status"] == "up"))
+		w.one("valkey_master_sync_in_progress", gauge, "1 during a full sync from the master.", bit(s.Info.Is("master_sync_in_progress")))
 		w.one("valkey_master_last_io_seconds", gauge, "Seconds since this replica last heard of its master; -1 without a link.", s.Info.Int("master_last_io_seconds_ago"))
 	case "master":
 		w.master(s)
@@ -228,7 +228,7 @@ func (w writer) external(e *External) {
 	if e == nil {
 		return
 	}
-	w.one("valkey_external_master_link_up", gauge, "1 if the link to the external master is up and no full resync is under way.", truth(e.LinkUp))
+	w.one("valkey_external_master_link_up", gauge, "1 if the link to the external master is up and no full resync is under way.", bit(e.LinkUp))
 	if e.LinkUp {
 		w.one("valkey_external_master_lag_bytes", gauge, "Bytes of the external master's replication stream that are missing here.", e.Lag)
 	}
@@ -263,7 +263,7 @@ func (w writer) rows(m metric, sample string, all map[string]map[string]string) 
 
 func byNumber(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), strings.Compare(a, b)) }
 
-func truth(b bool) int {
+func bit(b bool) int {
 	if b {
 		return 1
 	}

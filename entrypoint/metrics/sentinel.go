@@ -24,8 +24,8 @@ type Sentinel struct {
 // WriteSentinel writes the metrics of a Sentinel's pod.
 func WriteSentinel(to io.Writer, s Sentinel) error {
 	w := writer{bufio.NewWriter(to)}
-	w.one("valkey_sentinel_ready", gauge, "1 if it knows a master.", truth(s.Ready))
-	w.one("valkey_sentinel_master_down", gauge, "1 while the master accepts no writes.", truth(s.Down))
+	w.one("valkey_sentinel_ready", gauge, "1 if it knows a master.", bit(s.Ready))
+	w.one("valkey_sentinel_master_down", gauge, "1 while the master accepts no writes.", bit(s.Down))
 	w.one("valkey_sentinel_epoch", gauge, "Term of the master.", s.Epoch)
 	w.one("valkey_sentinel_known_sentinels", gauge, "Other Sentinels that answer.", s.Sentinels)
 	w.one("valkey_sentinel_known_replicas", gauge, "Replicas that clients are told about.", s.Replicas)

@@ -32,7 +32,7 @@ const (
 // and this pod gets all writes that it has acknowledged.
 type Cutover struct {
 	Source      *Source        // nil if the values no longer name it
-	Own         resp.Options   // of this pod's server
+	Login       resp.Options   // of this pod's server
 	Release     engine.Release // of this pod's server
 	Persistence string         // as in the settings
 	Replicas    bool           // the release has other pods
@@ -43,8 +43,8 @@ type Cutover struct {
 	// promoted, and can't go back.
 	Commit func(ctx context.Context, runID string) error
 
-	own   server
-	runID string // of the server process that is in sync
+	server connection
+	runID  string // of the server process that is in sync
 }
 
 // ErrCommitted means that the release is promoted, or will be, in spite of a later error.
@@ -55,8 +55,8 @@ var ErrCommitted = errors.New("the release is promoted once that is over, and do
 func (c *Cutover) Run(ctx context.Context, o Order) error {
 	ctx, cancel := context.WithTimeout(ctx, o.Timeout)
 	defer cancel()
-	c.own = server{options: c.Own}
-	defer c.own.Close()
+	c.server = connection{options: c.Login}
+	defer c.server.Close()
 	if c.Source != nil {
 		defer c.Source.Close()
 	} else if o.Fence != FenceGone {
@@ -96,10 +96,10 @@ func (c *Cutover) withFence(ctx context.Context) (err error) {
 		if err == nil || errors.Is(err, ErrCommitted) {
 			// Its clients get an error now, and need not wait. An error here doesn't matter: the external master may be
 			// gone.
-			_ = c.Source.Release(after, state.Release)
+			_ = c.Source.Unpause(after, state.Release)
 			return
 		}
-		if undone := c.Source.Lift(after, state.Release); undone != nil {
+		if undone := c.Source.Unfence(after, state.Release); undone != nil {
 			err = errors.Join(err, fmt.Errorf("and %s could not be told to accept writes as before: promote again when it answers: %w", address, undone))
 		}
 	}()
@@ -120,8 +120,8 @@ func (c *Cutover) withFence(ctx context.Context) (err error) {
 }
 
 // takeOver waits for the last writes, and makes this pod master.
-func (c *Cutover) takeOver(ctx context.Context, still time.Duration) error {
-	if err := c.catchUp(ctx, still); err != nil {
+func (c *Cutover) takeOver(ctx context.Context, quiet time.Duration) error {
+	if err := c.catchUp(ctx, quiet); err != nil {
 		return err
 	}
 	if err := c.awaitReplicas(ctx); err != nil {
@@ -131,7 +131,7 @@ func (c *Cutover) takeOver(ctx context.Context, still time.Duration) error {
 }
 
 // awaitSync waits until this pod's server is nearly in sync, and its data is on disk.
-func (c *Cutover) awaitSync(ctx context.Context) (State, error) {
+func (c *Cutover) awaitSync(ctx context.Context) (SourceStatus, error) {
 	var last error
 	for {
 		state, err := c.Source.Status(ctx)
@@ -153,7 +153,7 @@ func (c *Cutover) awaitSync(ctx context.Context) (State, error) {
 }
 
 // checkSync returns an error if this pod's server can't replace the external master yet.
-func (c *Cutover) checkSync(ctx context.Context, outside State) error {
+func (c *Cutover) checkSync(ctx context.Context, outside SourceStatus) error {
 	if problem := outside.Problem(c.Release); problem != "" {
 		return errors.New(problem)
 	}
@@ -202,18 +202,18 @@ func (c *Cutover) checkReplicas(i info.Info) error {
 
 // catchUp waits until this pod's server has everything that the external master has, and no client has written there for
 // a while.
-func (c *Cutover) catchUp(ctx context.Context, still time.Duration) error {
+func (c *Cutover) catchUp(ctx context.Context, quiet time.Duration) error {
 	before, err := c.Source.Status(ctx)
 	for err == nil {
 		if err = c.awaitOffset(ctx, before); err != nil {
 			break
 		}
-		_ = clock.Sleep(ctx, still)
-		var now State
+		_ = clock.Sleep(ctx, quiet)
+		var now SourceStatus
 		if now, err = c.Source.Status(ctx); err == nil && now.Changes == before.Changes && now.Replid == before.Replid {
 			return nil
 		}
-		if still == 0 && err != nil && ctx.Err() == nil {
+		if quiet == 0 && err != nil && ctx.Err() == nil {
 			// It was fenced when it last answered, so every write that it acknowledged is here.
 			return nil
 		}
@@ -226,7 +226,7 @@ func (c *Cutover) catchUp(ctx context.Context, still time.Duration) error {
 }
 
 // awaitOffset waits until this pod's server has reached the offset of the external master.
-func (c *Cutover) awaitOffset(ctx context.Context, outside State) error {
+func (c *Cutover) awaitOffset(ctx context.Context, outside SourceStatus) error {
 	for {
 		i, err := c.info(ctx)
 		switch missing := outside.Offset - i.Int("slave_repl_offset"); {
@@ -295,7 +295,7 @@ func (c *Cutover) withoutSource(ctx context.Context) error {
 }
 
 func (c *Cutover) info(ctx context.Context) (info.Info, error) {
-	i, err := c.own.info(ctx)
+	i, err := c.server.info(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("read the status of this pod's server: %w", err)
 	}

@@ -21,20 +21,20 @@ import (
 const timeout = 2 * time.Second
 
 // Source is the external master.
-type Source struct{ server }
+type Source struct{ connection }
 
 // At returns the external master from the settings. Without a password there is no login.
 func At(s settings.Settings) *Source {
-	return &Source{server{options: resp.Options{
-		Addr: s.External.Address, Username: s.External.Username, Password: s.External.Password, TLS: s.Encryption(s.External.Address), Timeout: timeout,
+	return &Source{connection{options: resp.Options{
+		Addr: s.External.Address, Username: s.External.Username, Password: s.External.Password, TLS: s.TLSTo(s.External.Address), Timeout: timeout,
 	}}}
 }
 
 // Address returns "host:port".
 func (s *Source) Address() string { return s.options.Addr }
 
-// State is the state of the external master.
-type State struct {
+// SourceStatus is the state of the external master.
+type SourceStatus struct {
 	Upstream string // its own master, if it is a replica
 	Replid   string
 	Offset   int64
@@ -47,24 +47,24 @@ type State struct {
 }
 
 // Status reads the state of the server.
-func (s *Source) Status(ctx context.Context) (State, error) {
+func (s *Source) Status(ctx context.Context) (SourceStatus, error) {
 	text, err := s.do(ctx, "INFO")
 	var another *certs.NameError
 	if errors.As(err, &another) {
 		err = fmt.Errorf("%w: if it is the right server, set externalMaster.tls.serverName to a name in its certificate, or to %q", err, certs.AnyName)
 	}
 	if err != nil {
-		return State{}, err
+		return SourceStatus{}, err
 	}
 	return read(info.Parse(text))
 }
 
-func read(fields info.Info) (State, error) {
+func read(fields info.Info) (SourceStatus, error) {
 	release, err := engine.FromInfo(fields["valkey_version"], fields["redis_version"])
 	if err != nil {
-		return State{}, fmt.Errorf("read its INFO: %w", err)
+		return SourceStatus{}, fmt.Errorf("read its INFO: %w", err)
 	}
-	state := State{
+	state := SourceStatus{
 		Replid:  fields["master_replid"],
 		Offset:  fields.Int("master_repl_offset"),
 		Changes: fields["rdb_changes_since_last_save"] + " " + fields["rdb_last_save_time"],
@@ -81,7 +81,7 @@ func read(fields info.Info) (State, error) {
 }
 
 // Problem returns why a release can't replicate from a server in this state; "" if it can.
-func (s State) Problem(own engine.Release) string {
+func (s SourceStatus) Problem(own engine.Release) string {
 	switch {
 	case !own.Reads(s.Release):
 		return fmt.Sprintf("it is %s, whose data %s can't read: take an image of that release, or a later one", s.Release, own)
@@ -101,12 +101,12 @@ const directive = "min-slaves-to-write"
 // calculated from the sum.
 const fence = 1000000
 
-// pause is how long the server holds writes, in milliseconds, while the fence is set and the release catches up. It ends
+// pause is how long the server pauses writes, in milliseconds, while the fence is set and the release catches up. It ends
 // by itself if this pod fails.
 const pause = "30000"
 
-// Fence makes the server stop accepting writes until Lift: it first holds them, and then refuses them. When Fence returns,
-// no write is acknowledged any more. Servers before 6.2 can't hold only writes, and refuse them at once.
+// Fence makes the server stop accepting writes until Unfence: it first pauses them, and then refuses them. When Fence returns,
+// no write is acknowledged any more. Servers before 6.2 can't pause only writes, and refuse them at once.
 func (s *Source) Fence(ctx context.Context, release engine.Release) error {
 	if release.Since(6, 2) {
 		_, err := s.do(ctx, "CLIENT", "PAUSE", pause, "WRITE")
@@ -147,29 +147,29 @@ func Undo(fenced int) string {
 	return "CONFIG SET " + directive + " " + strconv.Itoa(fenced-fence)
 }
 
-// liftAgainAfter is when an earlier command, whose answer did not arrive in time, has certainly run. A server that was busy
-// handles its connections in any order, so that command may run after the first lift.
-const liftAgainAfter = 200 * time.Millisecond
+// unfenceAgainAfter is when an earlier command, whose answer did not arrive in time, has certainly run. A server that was busy
+// handles its connections in any order, so that command may run after the first attempt.
+const unfenceAgainAfter = 200 * time.Millisecond
 
-// Lift removes the fence, and restores the previous setting.
-func (s *Source) Lift(ctx context.Context, release engine.Release) error {
-	err := s.lift(ctx, release)
-	if clock.Sleep(ctx, liftAgainAfter) != nil {
+// Unfence removes the fence, and restores the previous setting.
+func (s *Source) Unfence(ctx context.Context, release engine.Release) error {
+	err := s.unfence(ctx, release)
+	if clock.Sleep(ctx, unfenceAgainAfter) != nil {
 		return err
 	}
-	return s.lift(ctx, release)
+	return s.unfence(ctx, release)
 }
 
-func (s *Source) lift(ctx context.Context, release engine.Release) error {
+func (s *Source) unfence(ctx context.Context, release engine.Release) error {
 	fenced, err := s.Fenced(ctx)
 	if err == nil && fenced >= fence {
 		_, err = s.do(ctx, "CONFIG", "SET", directive, strconv.Itoa(fenced-fence))
 	}
-	return errors.Join(err, s.Release(ctx, release))
+	return errors.Join(err, s.Unpause(ctx, release))
 }
 
-// Release ends the pause of writes. With a fence, the server then refuses them.
-func (s *Source) Release(ctx context.Context, release engine.Release) error {
+// Unpause ends the pause of writes. With a fence, the server then refuses them.
+func (s *Source) Unpause(ctx context.Context, release engine.Release) error {
 	if !release.Since(6, 2) {
 		return nil
 	}

@@ -13,15 +13,15 @@ func TestState(t *testing.T) {
 	const common = "redis_version:7.0.15\nmaster_replid:abc\nmaster_repl_offset:42\nrdb_changes_since_last_save:3\nrdb_last_save_time:9\n"
 	tests := []struct {
 		name, text string
-		want       State
+		want       SourceStatus
 		problem    string
 	}{
-		{"a Redis", common + "role:master\ndb0:keys=1,expires=0\n", State{HasData: true}, ""},
-		{"empty, and it refuses writes without replicas", common + "role:master\nmin_slaves_good_slaves:1\n", State{Guarded: true}, ""},
-		{"functions alone are data", common + "role:master\nnumber_of_functions:1\n", State{HasData: true}, ""},
-		{"loading", common + "role:master\nloading:1\n", State{Loading: true}, ""},
-		{"in a cluster", common + "role:master\ncluster_enabled:1\n", State{Cluster: true}, "part of a cluster"},
-		{"a replica", common + "role:slave\nmaster_host:db\nmaster_port:7000\n", State{Upstream: "db:7000"}, "name its master, db:7000"},
+		{"a Redis", common + "role:master\ndb0:keys=1,expires=0\n", SourceStatus{HasData: true}, ""},
+		{"empty, and it refuses writes without replicas", common + "role:master\nmin_slaves_good_slaves:1\n", SourceStatus{Guarded: true}, ""},
+		{"functions alone are data", common + "role:master\nnumber_of_functions:1\n", SourceStatus{HasData: true}, ""},
+		{"loading", common + "role:master\nloading:1\n", SourceStatus{Loading: true}, ""},
+		{"in a cluster", common + "role:master\ncluster_enabled:1\n", SourceStatus{Cluster: true}, "part of a cluster"},
+		{"a replica", common + "role:slave\nmaster_host:db\nmaster_port:7000\n", SourceStatus{Upstream: "db:7000"}, "name its master, db:7000"},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {

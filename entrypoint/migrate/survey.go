@@ -14,7 +14,7 @@ import (
 
 // Survey is the last state of the external master, or the error of reading it.
 type Survey struct {
-	State  State
+	State  SourceStatus
 	Err    error
 	At     time.Duration // when that was, by package clock; 0: never
 	Good   time.Duration // when it last had data

@@ -50,7 +50,7 @@ const lookupTimeout = 2 * time.Second
 
 // Names returns the host names of all expected pods with data, including this one.
 func (d Directory) Names() ([]string, error) {
-	names, err := read(d.PeersFile)
+	names, err := readHosts(d.PeersFile)
 	if d.Shard != "" {
 		names = slices.DeleteFunc(names, func(name string) bool { return cluster.Shard(name) != d.Shard })
 	}
@@ -63,14 +63,14 @@ func (d Directory) witnesses() ([]string, error) {
 		all, err := Shards(d.PeersFile)
 		return WitnessesOf(d.Shard, all), err
 	}
-	names, err := read(d.Witnesses)
+	names, err := readHosts(d.Witnesses)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil // the file is gone once Sentinels are disabled
 	}
 	return names, err
 }
 
-func read(file string) ([]string, error) {
+func readHosts(file string) ([]string, error) {
 	if file == "" {
 		return nil, nil
 	}

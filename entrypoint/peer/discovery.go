@@ -29,23 +29,23 @@ func NewDiscovery(d Directory, log *slog.Logger, report func(Survey)) *Discovery
 }
 
 // Run looks up the pods until ctx is done.
-func (n *Discovery) Run(ctx context.Context) {
+func (d *Discovery) Run(ctx context.Context) {
 	for ctx.Err() == nil {
 		began := time.Now()
-		if n.hadMaster.Load() {
-			n.directory.Previous = nil
+		if d.hadMaster.Load() {
+			d.directory.Previous = nil
 		}
-		survey, err := n.directory.Survey(ctx)
+		survey, err := d.directory.Survey(ctx)
 		if err != nil {
-			n.log.Warn("can't look up the other pods", "error", err)
+			d.log.Warn("can't look up the other pods", "error", err)
 		} else {
-			n.report(survey)
+			d.report(survey)
 		}
 		select {
 		case <-ctx.Done():
 			return
-		case <-n.wake:
-		case <-time.After(n.pause()):
+		case <-d.wake:
+		case <-time.After(d.pause()):
 		}
 		time.Sleep(resolveSoon - time.Since(began))
 	}
@@ -53,8 +53,8 @@ func (n *Discovery) Run(ctx context.Context) {
 
 // pause returns the time until the next lookup. The longer pods are missing, the longer it is: a pod that comes back
 // finds this one, and sends messages.
-func (n *Discovery) pause() time.Duration {
-	since := n.since.Load()
+func (d *Discovery) pause() time.Duration {
+	since := d.since.Load()
 	if since == nil {
 		return resolveEvery
 	}
@@ -69,22 +69,22 @@ type Missing struct {
 }
 
 // SetMissing sets which pods are missing now. Only one goroutine may call it.
-func (n *Discovery) SetMissing(m Missing) {
+func (d *Discovery) SetMissing(m Missing) {
 	if !m.Master {
-		n.hadMaster.Store(true)
+		d.hadMaster.Store(true)
 	}
-	if m == n.missing {
+	if m == d.missing {
 		return
 	}
-	n.missing = m
+	d.missing = m
 	if m == (Missing{}) {
-		n.since.Store(nil)
+		d.since.Store(nil)
 		return
 	}
 	now := time.Now()
-	n.since.Store(&now)
+	d.since.Store(&now)
 	select {
-	case n.wake <- struct{}{}:
+	case d.wake <- struct{}{}:
 	default:
 	}
 }

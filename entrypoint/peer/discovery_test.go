@@ -18,11 +18,11 @@ func TestMissingPodsAreLookedUpLessAndLess(t *testing.T) {
 	require.NoError(t, os.WriteFile(peers, []byte("v-0\nv-1\n"), 0o600))
 	synctest.Test(t, func(t *testing.T) {
 		var surveys atomic.Int64
-		n := Discovery{
+		d := Discovery{
 			directory: Directory{PeersFile: peers, HostsFile: os.DevNull}, log: slog.New(slog.DiscardHandler),
 			report: func(Survey) { surveys.Add(1) }, wake: make(chan struct{}, 1),
 		}
-		go n.Run(t.Context())
+		go d.Run(t.Context())
 		during := func(d time.Duration) int {
 			before := surveys.Load()
 			time.Sleep(d)
@@ -33,15 +33,15 @@ func TestMissingPodsAreLookedUpLessAndLess(t *testing.T) {
 		const usual = int(time.Hour / resolveEvery)
 		require.InDelta(t, usual, during(time.Hour), 1)
 		for replicas := range 2 {
-			n.SetMissing(Missing{Replicas: replicas + 1})
+			d.SetMissing(Missing{Replicas: replicas + 1})
 			require.Greater(t, during(3*time.Second), 8, "soon after %d are missing", replicas+1)
 			during(time.Minute)
 			for range 3 {
-				n.SetMissing(Missing{Replicas: replicas + 1})
+				d.SetMissing(Missing{Replicas: replicas + 1})
 				require.InDelta(t, usual, during(time.Hour), 1)
 			}
 		}
-		n.SetMissing(Missing{})
+		d.SetMissing(Missing{})
 		require.InDelta(t, usual, during(time.Hour), 1)
 	})
 }

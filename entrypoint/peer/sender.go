@@ -55,93 +55,93 @@ func NewSender(c *Client) *Sender {
 }
 
 // Send queues a request to the pod at an IP address, and calls done once the answer is there. It does not block.
-func (p *Sender) Send(ip string, value, answer any, done func(error)) {
-	s := request{value, answer, time.Now(), done}
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	l := p.connections[ip]
-	if l == nil {
-		l = &connection{queue: make(chan request, maxQueued)}
-		p.connections[ip] = l
+func (s *Sender) Send(ip string, value, answer any, done func(error)) {
+	r := request{value, answer, time.Now(), done}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c := s.connections[ip]
+	if c == nil {
+		c = &connection{queue: make(chan request, maxQueued)}
+		s.connections[ip] = c
 	}
 	select {
-	case l.queue <- s:
+	case c.queue <- r:
 	default:
 		go done(errFull)
 		return
 	}
-	if l.idle < len(l.queue) && !l.opening && l.workers < maxWorkers {
-		l.workers++
-		l.opening = true
-		go p.work(l, ip)
+	if c.idle < len(c.queue) && !c.opening && c.workers < maxWorkers {
+		c.workers++
+		c.opening = true
+		go s.work(c, ip)
 	}
 }
 
 // work opens a session and sends messages, one after another, until idleTimeout.
-func (p *Sender) work(l *connection, ip string) {
+func (s *Sender) work(c *connection, ip string) {
 	ctx, cancel := context.WithTimeout(context.Background(), OpenTimeout)
-	session, err := p.Open(ctx, ip)
+	session, err := s.Open(ctx, ip)
 	cancel()
-	p.mu.Lock()
-	l.opening = false
-	p.mu.Unlock()
+	s.mu.Lock()
+	c.opening = false
+	s.mu.Unlock()
 	for err == nil {
-		s, ok := p.next(l)
+		r, ok := s.next(c)
 		if !ok {
 			break
 		}
-		if time.Since(s.at) >= AnswerTimeout {
-			s.done(errLate)
+		if time.Since(r.at) >= AnswerTimeout {
+			r.done(errLate)
 			continue
 		}
-		ctx, cancel := context.WithDeadline(context.Background(), s.at.Add(AnswerTimeout))
-		if err = session.Ask(ctx, s.value, s.answer); err != nil && ctx.Err() == nil {
+		ctx, cancel := context.WithDeadline(context.Background(), r.at.Add(AnswerTimeout))
+		if err = session.Ask(ctx, r.value, r.answer); err != nil && ctx.Err() == nil {
 			// The pod may have restarted since the last message.
 			session.Close()
-			if session, err = p.Open(ctx, ip); err == nil {
-				err = session.Ask(ctx, s.value, s.answer)
+			if session, err = s.Open(ctx, ip); err == nil {
+				err = session.Ask(ctx, r.value, r.answer)
 			}
 		}
 		cancel()
-		s.done(err)
+		r.done(err)
 	}
 	if session != nil {
 		session.Close()
 	}
-	p.stopWorker(l, ip, err)
+	s.removeWorker(c, ip, err)
 }
 
 // next waits for a message.
-func (p *Sender) next(l *connection) (s request, ok bool) {
-	p.mu.Lock()
-	l.idle++
-	p.mu.Unlock()
+func (s *Sender) next(c *connection) (r request, ok bool) {
+	s.mu.Lock()
+	c.idle++
+	s.mu.Unlock()
 	rest := time.NewTimer(idleTimeout)
 	defer rest.Stop()
 	select {
-	case s, ok = <-l.queue:
+	case r, ok = <-c.queue:
 	case <-rest.C:
 	}
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	l.idle--
-	if !ok && len(l.queue) > 0 {
-		s, ok = <-l.queue // send saw this worker idle, and started no other
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c.idle--
+	if !ok && len(c.queue) > 0 {
+		r, ok = <-c.queue // Send saw this worker idle, and started no other
 	}
-	return s, ok
+	return r, ok
 }
 
-// stopWorker removes a worker. If it was the last, the messages that are left fail.
-func (p *Sender) stopWorker(l *connection, ip string, err error) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	l.workers--
-	if l.workers > 0 {
+// removeWorker removes a worker. If it was the last, the messages that are left fail.
+func (s *Sender) removeWorker(c *connection, ip string, err error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c.workers--
+	if c.workers > 0 {
 		return
 	}
-	delete(p.connections, ip)
-	close(l.queue)
-	for s := range l.queue {
-		go s.done(err)
+	delete(s.connections, ip)
+	close(c.queue)
+	for r := range c.queue {
+		go r.done(err)
 	}
 }

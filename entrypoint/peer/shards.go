@@ -14,7 +14,7 @@ type Shard struct {
 
 // Shards returns the shards in a file of peers, in its order.
 func Shards(file string) ([]Shard, error) {
-	hosts, err := read(file)
+	hosts, err := readHosts(file)
 	if err != nil {
 		return nil, err
 	}

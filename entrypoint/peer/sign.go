@@ -12,19 +12,19 @@ import (
 // Without the key, nobody can read, change or forge messages between pods.
 type Key struct {
 	cluster string
-	texts   func() []string
+	values  func() []string
 }
 
-// NewKey returns the key of a release. Texts returns its secrets, the newest first. All of them are valid, because the
+// NewKey returns the key of a release. Values returns its secrets, the newest first. All of them are valid, because the
 // pods do not read a new one at the same time.
-func NewKey(cluster string, texts func() []string) Key { return Key{cluster, texts} }
+func NewKey(cluster string, values func() []string) Key { return Key{cluster, values} }
 
-// secret is the key derived from one text.
+// secret is the key derived from one value.
 type secret []byte
 
 func (k Key) secrets() (all []secret) {
-	for _, text := range k.texts() {
-		mac := hmac.New(sha256.New, []byte(text))
+	for _, value := range k.values() {
+		mac := hmac.New(sha256.New, []byte(value))
 		mac.Write([]byte("entrypoint control 1\n" + k.cluster))
 		all = append(all, mac.Sum(nil))
 	}

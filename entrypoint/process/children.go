@@ -13,11 +13,11 @@ import (
 	"syscall"
 )
 
-// Children are the processes that this one has started, and waits for.
+// Children are the processes that this process has started and waits for.
 type Children struct {
-	// Held is a file that each child keeps open. So a lock on it lasts until all of them have ended, even if
+	// Inherited is a file that each child keeps open. So a lock on it lasts until all of them have ended, even if
 	// this process ends first.
-	Held *os.File
+	Inherited *os.File
 
 	mu   sync.Mutex
 	pids map[int]bool
@@ -28,8 +28,8 @@ func (c *Children) Start(path string, output io.Writer, args ...string) (*Proces
 	p := &Process{done: make(chan struct{})}
 	started := make(chan error)
 	command := newCommand(path, args)
-	if c.Held != nil {
-		command.ExtraFiles = []*os.File{c.Held}
+	if c.Inherited != nil {
+		command.ExtraFiles = []*os.File{c.Inherited}
 	}
 	// Hold the mutex until the child is registered: if it exits at once, Reap must not take its exit code.
 	c.mu.Lock()

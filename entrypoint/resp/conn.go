@@ -76,7 +76,7 @@ func Dial(ctx context.Context, o Options) (*Conn, error) {
 	if o.Username != "" {
 		auth = []string{"AUTH", o.Username, o.Password}
 	}
-	// Who does not answer is waited for no longer than ctx lasts.
+	// If the server does not answer, wait only until ctx ends.
 	stop := context.AfterFunc(ctx, func() { c.Close() })
 	_, err = c.Do(ctx, auth...)
 	if !stop() && err == nil {
@@ -109,8 +109,8 @@ func (c *Conn) read(command string) (Value, error) {
 	return v, nil
 }
 
-// Ask is Do for a server that may not answer for long. As long as nothing comes it calls
-// silent again and again, whose error ends the wait.
+// Ask is Do for a server that may not answer for long. It calls silent periodically until the reply
+// begins. An error from silent ends the wait.
 func (c *Conn) Ask(every time.Duration, silent func() error, args ...string) (Value, error) {
 	if err := c.Send(context.Background(), args...); err != nil {
 		return Value{}, err

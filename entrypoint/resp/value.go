@@ -1,5 +1,5 @@
 // Package resp speaks the servers' own protocol (RESP2, and what RESP3 adds to
-// it) as a client: enough to ask a server of itself, and to give it orders.
+// it) as a client: enough to read a server's status, and to send it commands.
 package resp
 
 import (
@@ -44,7 +44,7 @@ const (
 var errProtocol = errors.New("protocol error")
 
 // Read reads one value. A server's error is returned as a Value of kind '-' or
-// '!', not as an error: an error means that the stream can't be read on.
+// '!', not as an error: an error means that the stream can't be read any further.
 func Read(r *bufio.Reader) (Value, error) { return read(r, 0) }
 
 func read(r *bufio.Reader, depth int) (Value, error) {

@@ -20,9 +20,9 @@ type command struct {
 	admin           bool // for the default user only
 }
 
-var commands, subcommands, ofClients map[string]command
+var commands, subcommands, clientSubcommands map[string]command
 
-func init() { // the tables and the commands know each other
+func init() { // the tables refer to commands that refer to the tables
 	commands = map[string]command{
 		"ping":         {args: 1, run: (*client).ping, whileSubscribed: true},
 		"hello":        {args: 1, run: (*client).hello, beforeLogin: true},
@@ -88,7 +88,7 @@ func init() { // the tables and the commands know each other
 		"remove":          {args: -3, run: named(values), admin: true},
 	}
 	done := func(_ *client, _ context.Context, r *reply, _ []string) { r.status("OK") }
-	ofClients = map[string]command{
+	clientSubcommands = map[string]command{
 		"id":      {args: -2, run: func(c *client, _ context.Context, r *reply, _ []string) { r.number(c.id) }},
 		"setname": {args: -3, run: (*client).setName},
 		"getname": {args: -2, run: func(c *client, _ context.Context, r *reply, _ []string) {
@@ -119,7 +119,7 @@ func (c *client) answer(ctx context.Context, args []string) bool {
 		return false
 	}
 	cmd, known := commands[name]
-	if more := map[string]map[string]command{"sentinel": subcommands, "client": ofClients}[name]; more != nil {
+	if more := map[string]map[string]command{"sentinel": subcommands, "client": clientSubcommands}[name]; more != nil {
 		if len(args) > 1 {
 			name += "|" + strings.ToLower(args[1])
 			cmd, known = more[strings.ToLower(args[1])]
@@ -282,7 +282,7 @@ func (c *client) auth(_ context.Context, r *reply, args []string) {
 }
 
 func (c *client) hello(_ context.Context, r *reply, args []string) {
-	three, name, options := c.resp3, (*string)(nil), args[min(2, len(args)):]
+	resp3, name, options := c.resp3, (*string)(nil), args[min(2, len(args)):]
 	if len(args) > 1 {
 		version, err := strconv.Atoi(args[1])
 		if err != nil {
@@ -293,7 +293,7 @@ func (c *client) hello(_ context.Context, r *reply, args []string) {
 			r.fail("NOPROTO unsupported protocol version")
 			return
 		}
-		three = version == 3
+		resp3 = version == 3
 	}
 	for len(options) > 0 {
 		switch option := strings.ToLower(options[0]); {
@@ -317,12 +317,12 @@ func (c *client) hello(_ context.Context, r *reply, args []string) {
 	if name != nil && len(*name) <= maxName {
 		c.name.Store(name)
 	}
-	c.resp3, r.resp3 = three, three
+	c.resp3, r.resp3 = resp3, resp3
 	r.pairs(6)
 	for _, text := range []string{"server", c.server.options.Engine, "version", c.server.options.Version, "proto"} {
 		r.bulk(text)
 	}
-	r.number(map[bool]int{false: 2, true: 3}[three])
+	r.number(map[bool]int{false: 2, true: 3}[resp3])
 	r.bulk("id")
 	r.number(c.id)
 	for _, text := range []string{"mode", "sentinel", "modules"} {

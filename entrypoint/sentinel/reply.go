@@ -5,7 +5,7 @@ import "strconv"
 // reply is written in the protocol of its client.
 type reply struct {
 	text  []byte
-	resp3 bool // RESP3
+	resp3 bool
 }
 
 func (r *reply) line(kind byte, text string) {
@@ -40,7 +40,7 @@ func (r *reply) null() {
 	}
 }
 
-// fields is a map of names and values.
+// pairs begins a map of n names and values.
 func (r *reply) pairs(n int) {
 	if r.resp3 {
 		r.line('%', strconv.Itoa(n))

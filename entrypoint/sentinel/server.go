@@ -125,13 +125,13 @@ func (s *Server) serve(ctx context.Context, conn net.Conn, encrypted bool) {
 func (s *Server) add(c *client) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	strangers := 0
+	unauthenticated := 0
 	for other := range s.clients {
 		if other.login.Load() == nil {
-			strangers++
+			unauthenticated++
 		}
 	}
-	if len(s.clients) >= maxClients || strangers >= maxUnauthenticated {
+	if len(s.clients) >= maxClients || unauthenticated >= maxUnauthenticated {
 		return false
 	}
 	s.last++

@@ -114,20 +114,20 @@ func (v *View) events(before *View) (all []event) {
 	old := before.Master
 	if moved := old.Host != v.Master.Host || old.Port != v.Master.Port || old.TLSPort != v.Master.TLSPort; moved && old.Host != "" {
 		say("+new-epoch", func(bool) string { return strconv.FormatUint(v.Epoch, 10) })
-		say("+failover-end", func(encrypted bool) string { return before.about("master", v.Name, old, encrypted) })
+		say("+failover-end", func(encrypted bool) string { return before.describe("master", v.Name, old, encrypted) })
 		say("+switch-master", func(encrypted bool) string {
 			return fmt.Sprint(v.Name, " ", old.Host, " ", old.port(encrypted), " ", v.Master.Host, " ", v.Master.port(encrypted))
 		})
 	} else if old.Down != v.Master.Down && old.Host != "" {
 		sign := map[bool]string{true: "+", false: "-"}[v.Master.Down]
 		for _, kind := range []string{"sdown", "odown"} {
-			say(sign+kind, func(encrypted bool) string { return v.about("master", v.Name, v.Master, encrypted) })
+			say(sign+kind, func(encrypted bool) string { return v.describe("master", v.Name, v.Master, encrypted) })
 		}
 	}
 	compare := func(role string, before, now []Node) {
 		for _, n := range now {
 			i := slices.IndexFunc(before, func(o Node) bool { return o.ID == n.ID && o.Host == n.Host })
-			text := func(encrypted bool) string { return v.about(role, "", n, encrypted) }
+			text := func(encrypted bool) string { return v.describe(role, "", n, encrypted) }
 			switch {
 			case i < 0:
 				say("+"+role, text)
@@ -141,8 +141,8 @@ func (v *View) events(before *View) (all []event) {
 	return all
 }
 
-// about describes an instance in an event: its role, name and address, and those of its master.
-func (v *View) about(role, name string, n Node, encrypted bool) string {
+// describe describes an instance in an event: its role, name and address, and those of its master.
+func (v *View) describe(role, name string, n Node, encrypted bool) string {
 	if role == "master" {
 		return fmt.Sprint("master ", name, " ", n.Host, " ", n.port(encrypted))
 	}

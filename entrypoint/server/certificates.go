@@ -17,7 +17,7 @@ func (w *watcher) encryptReplication(address string) bool {
 		return true
 	}
 	encrypted := "no"
-	if w.settings.Encryption(address) != nil {
+	if w.settings.TLSTo(address) != nil {
 		encrypted = "yes"
 	}
 	return w.command("CONFIG", "SET", "tls-replication", encrypted)

@@ -27,9 +27,9 @@ import (
 
 // gate is what the server may do.
 type gate struct {
-	serves bool   // have replicas
-	copies bool   // replicate from its master
-	master string // of the server in the cluster; "": it is a master there
+	serves     bool   // have replicas
+	replicates bool   // replicate from its master
+	source     string // of the server in the cluster; "": it is a master there
 }
 
 // readCluster reads the state of the cluster, and changes INFO to that of a detached server while the gate is closed.
@@ -46,15 +46,15 @@ func (w *watcher) readCluster(i info.Info) error {
 		w.status.Joined = info.Parse(reply.Str)["cluster_state"] == "ok"
 	}
 	g := &w.gate
-	g.master = ""
+	g.source = ""
 	if i["role"] != "master" {
 		// The server itself chooses the master's port, with or without TLS.
 		if host, port, _ := net.SplitHostPort(w.desired.Load().MasterAddress); host == i["master_host"] {
 			i["master_port"] = port
 		}
-		g.master = net.JoinHostPort(i["master_host"], i["master_port"])
+		g.source = net.JoinHostPort(i["master_host"], i["master_port"])
 	}
-	if open := g.serves && g.master == "" || g.copies && g.master != ""; !open {
+	if open := g.serves && g.source == "" || g.replicates && g.source != ""; !open {
 		if i["master_link_status"] == "up" || !g.serves && len(i.Replicas()) > 0 {
 			w.followInCluster(conf.Detached) // a connection was still being made when the gate was closed
 		}
@@ -72,10 +72,10 @@ func (w *watcher) followInCluster(source string) bool {
 		if !w.commands(w.detachCommands()) {
 			return false
 		}
-		*g = gate{master: g.master}
+		*g = gate{source: g.source}
 		return true
 	}
-	if g.master != source {
+	if g.source != source {
 		node := w.desired.Load().MasterNode
 		view, err := cluster.ParseView(w.status.Nodes)
 		if err != nil || view.Vacant(node) && w.status.Info.Keys() > 0 && !w.dropKeys() {
@@ -87,8 +87,8 @@ func (w *watcher) followInCluster(source string) bool {
 		}
 	}
 	w.log.Info("following", "address", source)
-	g.copies = w.command("CONFIG", "SET", "masteruser", acl.Replication)
-	return g.copies && w.acceptReplicas()
+	g.replicates = w.command("CONFIG", "SET", "masteruser", acl.Replication)
+	return g.replicates && w.acceptReplicas()
 }
 
 // dropKeys drops all keys of a server that is about to replicate a master that has them. FLUSHALL is a write, so
@@ -102,7 +102,7 @@ func (w *watcher) dropKeys() bool {
 // promoteInCluster makes the server a master in the cluster. That needs no votes there, because the shard has elected it.
 func (w *watcher) promoteInCluster() bool {
 	g := &w.gate
-	if g.master != "" {
+	if g.source != "" {
 		view, err := cluster.ParseView(w.status.Nodes)
 		switch d := w.desired.Load(); {
 		case err != nil, view.Self().Follows != d.ClusterMaster:
@@ -114,7 +114,7 @@ func (w *watcher) promoteInCluster() bool {
 		}
 	}
 	// If the cluster makes it a replica again, it must not lose its data by that.
-	g.copies = g.copies && !w.command("CONFIG", "SET", "masteruser", acl.Nobody)
+	g.replicates = g.replicates && !w.command("CONFIG", "SET", "masteruser", acl.Nobody)
 	return w.acceptReplicas()
 }
 

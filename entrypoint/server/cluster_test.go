@@ -47,9 +47,9 @@ func TestNodesAreRepaired(t *testing.T) {
 // With shards, detaching a server does not abort a full sync that is in progress.
 func TestAFullSyncOutlastsItsSource(t *testing.T) {
 	for syncing, idle := range map[string]bool{"0": true, "1": false} {
-		l := Status{Info: info.Info{"role": "slave", "master_host": "127.0.0.1", "master_port": "1", "master_sync_in_progress": syncing}}
-		require.Empty(t, l.Source())
-		require.Equal(t, idle, l.idle())
+		status := Status{Info: info.Info{"role": "slave", "master_host": "127.0.0.1", "master_port": "1", "master_sync_in_progress": syncing}}
+		require.Empty(t, status.Source())
+		require.Equal(t, idle, status.idle())
 	}
 }
 
@@ -59,7 +59,7 @@ func TestRedirectsWithoutSlots(t *testing.T) {
 	for slots, redirects := range map[string]bool{" 0-16383": false, "": true} {
 		w := watcher{Server: &Server{settings: settings.Settings{Shard: "0"}}, status: Status{Nodes: fmt.Sprintf(node, 1, "myself,master", slots)}}
 		require.Equal(t, redirects, w.redirectsWrites())
-		w.gate.master = "10.0.0.2:6379"
+		w.gate.source = "10.0.0.2:6379"
 		require.True(t, w.redirectsWrites())
 	}
 }

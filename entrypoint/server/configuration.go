@@ -89,7 +89,7 @@ func (w *watcher) applyConfiguration() {
 		var refused resp.Error
 		switch {
 		case err == nil:
-			w.log.Info("the server has another configuration", "directive", name)
+			w.log.Info("changed the server's configuration", "directive", name)
 			w.applied.variable = conf.Replace(w.applied.variable, name, *want)
 		case errors.As(err, &refused):
 			w.applied.problems = append(w.applied.problems, refusedDirective(name, refused))
@@ -99,7 +99,7 @@ func (w *watcher) applyConfiguration() {
 	}
 	w.configured = want
 	if len(w.applied.problems) > 0 {
-		w.log.Warn("the server keeps a part of its configuration", "problems", w.applied.problems)
+		w.log.Warn("some configuration changes are not applied", "problems", w.applied.problems)
 	}
 }
 

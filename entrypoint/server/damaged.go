@@ -117,7 +117,7 @@ func (s *Server) repairData(r Repair) Repaired {
 	if err != nil {
 		return Repaired{Error: err.Error(), NothingLeft: errors.Is(err, data.ErrNothingLeft)}
 	}
-	s.log.Warn("an operator has had the data repaired: starting the server again", "file", done.File, "kept", done.Kept, "lost", done.Lost, "setAside", r.SetAside)
+	s.log.Warn("repaired the data on an operator's order: starting the server again", "file", done.File, "kept", done.Kept, "lost", done.Lost, "setAside", r.SetAside)
 	return Repaired{Repaired: done}
 }
 

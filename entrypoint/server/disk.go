@@ -12,35 +12,35 @@ import (
 	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
 )
 
-// diskState is what a watcher knows of the files.
+// diskState is the state of the server's files.
 type diskState struct {
 	history        string        // of the latest snapshot that it asked for
 	saving         data.Position // what the snapshot that is being saved will have; if the server accepts more writes, it needs another
 	awaitsSnapshot bool          // each poll reads the complete INFO
 	retryAt        time.Duration // when to try again after a snapshot that failed
-	kept           bool          // what this process began with is in a file of its own
-	noted          time.Duration // fullInfoAt of the last status that was noted
-	dropped        bool          // the snapshot of a backup
+	kept           bool          // the data that this process started with is saved in a separate file
+	recorded       time.Duration // fullInfoAt of the last status that was recorded
+	dropped        bool          // the snapshot of a restored backup is deleted
 	clearedAt      time.Duration // when old files were last deleted to make room
 	suspended      bool          // see suspendPersistence
 	schedule       string        // the server's setting "save" before that
 }
 
-// persist notes how far the data reaches, and sees that it is on disk in the form of the
-// settings: after a start that had to load the other form, and after a full sync.
+// persist records the replication position, and makes sure that the data is on disk as the settings ask. That takes
+// commands after a full sync, and after a start from the other kind of file.
 func (w *watcher) persist() {
 	i := w.status.Info
-	if w.disk.noted == w.fullInfoAt {
-		return // this status has news of the replication only
+	if w.disk.recorded == w.fullInfoAt {
+		return // only the replication section of INFO is new
 	}
-	w.disk.noted = w.fullInfoAt
+	w.disk.recorded = w.fullInfoAt
 	if w.status.Restored && w.settings.Data.Persistence == settings.None && !w.disk.dropped {
 		w.disk.dropped = true
 		w.dir.Drop() // otherwise the next server would load it again
 	}
 	err := w.dir.Update(i, w.desired.Load().MasterPosition)
 	if err != nil {
-		w.log.Warn("can't note how far the data reaches", "error", err)
+		w.log.Warn("can't record the replication position", "error", err)
 	}
 	if readOnly := errors.Is(err, syscall.EROFS) || errors.Is(err, syscall.EIO); err == nil || readOnly {
 		w.status.ReadOnly = readOnly
@@ -63,7 +63,7 @@ func (w *watcher) persist() {
 		w.command("CONFIG", "SET", "appendonly", "yes")
 	case mode == settings.RDB && w.status.UnwritableSince > 0 && w.now() >= w.disk.retryAt && w.dir.IsFree(i.Int("used_memory_dataset")):
 		w.disk.retryAt = w.now() + retrySnapshot
-		w.command("BGSAVE") // otherwise it shows only at the next one that is due whether the disk works again
+		w.command("BGSAVE") // to find out now whether the disk works again
 	case mode == settings.RDB && w.disk.history != history && (w.status.Master() || w.settings.Role == settings.Master || aof):
 		if w.command("BGSAVE") {
 			w.disk.history = history
@@ -88,11 +88,11 @@ func (w *watcher) diskFails() bool {
 	if i["rdb_last_bgsave_status"] != "err" {
 		return false
 	}
-	return w.snapshots() != "" // without any of its own, it does not mind that one failed
+	return w.saveSchedule() != "" // without a schedule, a failed snapshot does not block writes
 }
 
-// snapshots is when the server saves one by itself.
-func (w *watcher) snapshots() string {
+// saveSchedule returns the server's setting "save".
+func (w *watcher) saveSchedule() string {
 	reply, err := w.do("CONFIG", "GET", "save")
 	if err != nil || len(reply.Array) != 2 {
 		return ""
@@ -101,14 +101,14 @@ func (w *watcher) snapshots() string {
 }
 
 // suspendPersistence turns persistence off on a master whose disk fails and that has no replica, so that one can copy the data,
-// and take over: with a disk that fails, it refuses replicas. Until then it accepts no writes.
+// and take over: a master whose disk fails refuses replicas. Until then it accepts no writes.
 func (w *watcher) suspendPersistence() bool {
 	d := w.desired.Load()
-	if w.status.UnwritableSince == 0 || len(w.status.Info.Replicas()) > 0 || !w.settings.Moves() || !d.CanBeCopied {
+	if w.status.UnwritableSince == 0 || len(w.status.Info.Replicas()) > 0 || !w.settings.HasEndpoint() || !d.CanBeCopied {
 		return false
 	}
 	w.log.Warn("the disk fails, and there is no replica: writing nothing to it, so that another pod can copy the data")
-	w.disk.schedule = w.snapshots()
+	w.disk.schedule = w.saveSchedule()
 	w.disk.suspended = (!w.status.Info.Is("aof_enabled") || w.command("CONFIG", "SET", "appendonly", "no")) && w.command("CONFIG", "SET", "save", "")
 	return w.disk.suspended
 }
@@ -144,7 +144,7 @@ func savesFile(i info.Info) bool {
 	return i.Is("rdb_bgsave_in_progress") || i.Is("aof_rewrite_in_progress") || i.Is("aof_rewrite_scheduled")
 }
 
-// saveDetached starts a snapshot of a server without a master. As long as that answers no reads, it refuses this, too.
+// saveDetached starts a snapshot of a server without a master. A server that answers no reads refuses BGSAVE, too.
 func (w *watcher) saveDetached() bool {
 	if w.answersReads {
 		return w.command("BGSAVE")
@@ -156,9 +156,8 @@ func (w *watcher) saveDetached() bool {
 // retrySnapshot is the delay after a snapshot that failed. The server forks for each attempt.
 const retrySnapshot = 5 * time.Second
 
-// mayFollow reports whether the server may follow a master: nothing is lost by it, or it is
-// in a file of its own. That concerns writes that only this pod has, and all of its data if
-// the master is empty and never had it.
+// mayFollow reports whether the server may follow a master. Data that it would lose is saved to a separate file first:
+// writes that only this pod has, or all of its data if the master is empty and never had it.
 func (w *watcher) mayFollow(master data.Position) bool {
 	own := data.Position{HasData: w.status.Info.HasData() && !w.disk.kept, Forks: w.status.forks}
 	own.Replid, own.Offset = w.status.Position()
@@ -179,9 +178,9 @@ func (w *watcher) mayFollow(master data.Position) bool {
 		}
 		return false
 	case i["rdb_last_bgsave_status"] != "ok":
-		const trouble = "can't save the writes that no other pod has: not following the new master yet"
-		w.log.Error(trouble)
-		w.lasting.Problem = trouble + ": " + w.output.warnings(w.now()-retrySnapshot, "")
+		const problem = "can't save the writes that no other pod has: not following the new master yet"
+		w.log.Error(problem)
+		w.lasting.Problem = problem + ": " + w.output.warnings(w.now()-retrySnapshot, "")
 		w.disk.saving, w.disk.retryAt = data.Position{}, w.now()+retrySnapshot
 		return false
 	}

@@ -23,7 +23,7 @@ func (w *watcher) resumeWrites() bool {
 	case until == 0:
 		return true
 	case d.Role == mastership.Master: // the handover failed
-	case w.settings.Sentinels() && w.status.Master() && now < until:
+	case w.settings.HasSentinels() && w.status.Master() && now < until:
 		if d.MasterReady {
 			w.pausedUntil.Store(int64(min(until, now+announceDelay)))
 		}
@@ -45,7 +45,7 @@ func (w *watcher) redirectsWrites() bool {
 	if !w.settings.Sharded() {
 		return !w.status.Master()
 	}
-	if w.gate.master != "" {
+	if w.gate.source != "" {
 		return true
 	}
 	view, err := cluster.ParseView(w.status.Nodes)

@@ -40,7 +40,7 @@ func (w *watcher) countOldLogins() {
 
 // renewPassword makes the server log in to its master with the password of the latest key.
 func (w *watcher) renewPassword() {
-	if password := w.settings.Login(acl.Replication); password != w.masterPassword && (w.externalLogin || w.command("CONFIG", "SET", "masterauth", password)) {
+	if password := w.settings.PasswordOf(acl.Replication); password != w.masterPassword && (w.externalLogin || w.command("CONFIG", "SET", "masterauth", password)) {
 		w.masterPassword = password
 	}
 }
@@ -49,7 +49,7 @@ func (w *watcher) renewPassword() {
 // for replication.
 func (w *watcher) setMasterLogin(external bool) bool {
 	username, password := acl.Replication, w.masterPassword
-	if w.settings.Sharded() && !w.gate.copies {
+	if w.settings.Sharded() && !w.gate.replicates {
 		username = acl.Nobody
 	}
 	if external {

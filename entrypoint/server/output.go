@@ -76,9 +76,9 @@ func (w *output) warnings(at time.Duration, text string) string {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	var all []string
-	for _, said := range w.recent {
-		if said.at >= at && strings.Contains(said.text, text) && !slices.Contains(all, said.text) {
-			all = append(all, said.text)
+	for _, entry := range w.recent {
+		if entry.at >= at && strings.Contains(entry.text, text) && !slices.Contains(all, entry.text) {
+			all = append(all, entry.text)
 		}
 	}
 	return strings.Join(all[max(0, len(all)-3):], "; ")

@@ -38,18 +38,18 @@ type Desired struct {
 }
 
 // waits reports whether the server has not reached the desired state yet.
-func (d *Desired) waits(l *Status) bool {
+func (d *Desired) waits(status *Status) bool {
 	switch d.Role {
 	case mastership.Master:
-		return !l.Master()
+		return !status.Master()
 	case mastership.Replica:
-		return !l.Linked()
+		return !status.Linked()
 	case mastership.HandsOff:
 		return true
 	case mastership.External:
-		return !l.Linked() && d.MasterAddress != ""
+		return !status.Linked() && d.MasterAddress != ""
 	default:
-		return l.Master() || l.Source() != ""
+		return status.Master() || status.Source() != ""
 	}
 }
 
@@ -128,20 +128,20 @@ func (w *watcher) setMinReplicas() bool {
 	if d.Frozen {
 		return false
 	}
-	least := w.minReplicas(d)
+	n := w.minReplicas(d)
 	if w.disk.suspended {
-		least = max(least, 1)
+		n = max(n, 1)
 	}
-	if least == w.status.MinReplicas {
+	if n == w.status.MinReplicas {
 		return false
 	}
-	if until := time.Duration(w.pausedUntil.Load()); least == mastership.Fenced && until > 0 && w.now() < until+handover.Margin {
-		return false // a fence would refuse the writes that a handover holds
+	if until := time.Duration(w.pausedUntil.Load()); n == mastership.Fenced && until > 0 && w.now() < until+handover.Margin {
+		return false // a fence would refuse the writes that a handover has paused
 	}
-	if !w.command("CONFIG", "SET", "min-replicas-to-write", strconv.Itoa(least)) {
+	if !w.command("CONFIG", "SET", "min-replicas-to-write", strconv.Itoa(n)) {
 		return false
 	}
-	w.status.MinReplicas = least
+	w.status.MinReplicas = n
 	w.report(w.status)
 	return true
 }
@@ -215,7 +215,7 @@ func (w *watcher) promote() bool {
 }
 
 func (w *watcher) follow(source string) bool {
-	w.changingSince = 0 // it soon shows whether that succeeds
+	w.changingSince = 0 // poll often: the result shows soon
 	if w.status.idle() {
 		w.status.syncAfter = w.now()
 	}
@@ -223,7 +223,7 @@ func (w *watcher) follow(source string) bool {
 		return w.followInCluster(source)
 	}
 	w.log.Info("following", "address", source, "before", w.status.Source())
-	if w.status.Master() && w.settings.Sentinels() {
+	if w.status.Master() && w.settings.HasSentinels() {
 		w.disconnectClients()
 		defer w.disconnectClients() // and those that have come back meanwhile
 	}

@@ -8,15 +8,15 @@ import (
 	"time"
 )
 
-// resync counts the full syncs that a server can't finish. Each costs its master a fork and a snapshot, so they have to
-// become rarer.
+// resync counts the full syncs that a server can't finish. Each costs its master a fork and a snapshot, so the pause
+// between them grows.
 type resync struct {
 	source   string        // the master
 	running  bool          // a full sync is under way ...
 	began    time.Duration // ... since then, or was last
 	linked   time.Duration // since when the server follows the master's stream; 0: it does not
 	failures int           // in a row
-	next     time.Duration // none is tried before
+	next     time.Duration // when the next attempt may begin
 }
 
 const (
@@ -26,14 +26,14 @@ const (
 	stable = 10 * time.Second
 )
 
-// update takes in a new status. With complained, the server has logged a replication error since the
+// update handles a new status. With warned, the server has logged a replication error since the
 // full sync began. It reports whether that sync has failed: the server may have begun the next one already.
-func (r *resync) update(now time.Duration, l *Status, complained bool) (failed bool) {
-	if source := l.Source(); source != "" && source != r.source {
+func (r *resync) update(now time.Duration, status *Status, warned bool) (failed bool) {
+	if source := status.Source(); source != "" && source != r.source {
 		*r = resync{source: source}
 	}
 	switch {
-	case l.Linked():
+	case status.Linked():
 		r.running, r.next = false, 0
 		if r.linked == 0 {
 			r.linked = now
@@ -41,9 +41,9 @@ func (r *resync) update(now time.Duration, l *Status, complained bool) (failed b
 		if now-r.linked >= stable {
 			r.failures = 0
 		}
-	case l.Syncing() && r.running:
-		failed = complained
-	case l.Syncing():
+	case status.Syncing() && r.running:
+		failed = warned
+	case status.Syncing():
 		failed = r.linked > 0 && now-r.linked < stable && r.began > 0
 		r.running, r.began, r.linked = true, now, 0
 	default:
@@ -66,8 +66,8 @@ func (r *resync) pauses(source string, now time.Duration) bool {
 func (w *watcher) trackFullSync() {
 	r := &w.resync
 	began := r.began
-	complained := w.output.warnings(began, "PRIMARY")+w.output.warnings(began, "MASTER") != ""
-	if !r.update(w.now(), &w.status, complained) {
+	warned := w.output.warnings(began, "PRIMARY")+w.output.warnings(began, "MASTER") != ""
+	if !r.update(w.now(), &w.status, warned) {
 		if w.status.Linked() {
 			w.lasting.Problem = ""
 		} else if why := w.output.warnings(w.now()-5*time.Second, ""); why != "" && w.status.Source() != "" && !w.status.Syncing() {

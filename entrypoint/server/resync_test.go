@@ -23,7 +23,7 @@ func TestResync(t *testing.T) {
 	)
 	type step struct {
 		after      time.Duration
-		look       string
+		info       string
 		complained bool
 		pause      time.Duration // 0: nothing has failed
 	}
@@ -36,7 +36,7 @@ func TestResync(t *testing.T) {
 		{"broken off again and again", []step{
 			{s, syncs, false, 0}, {s, waits, true, s}, {s, syncs, false, 0}, {s, detached, false, 2 * s}, {s, syncs, false, 0}, {s, waits, false, 4 * s},
 		}},
-		{"begun again before anybody looked", []step{{s, syncs, false, 0}, {s, syncs, true, s}, {s, syncs, false, 0}, {s, syncs, false, 0}, {s, syncs, true, 2 * s}}},
+		{"begun again before the next poll", []step{{s, syncs, false, 0}, {s, syncs, true, s}, {s, syncs, false, 0}, {s, syncs, false, 0}, {s, syncs, true, 2 * s}}},
 		{"a link that does not last", []step{{s, syncs, false, 0}, {s, linked, false, 0}, {s, syncs, false, s}}},
 		{"a link that lasts", []step{{s, syncs, false, 0}, {s, waits, false, s}, {s, syncs, false, 0}, {s, linked, false, 0}, {stable, linked, false, 0}, {s, syncs, false, 0}, {s, waits, false, s}}},
 		{"another master", []step{{s, syncs, false, 0}, {s, waits, false, s}, {s, syncs, false, 0}, {s, other, false, 0}, {s, detached, false, s}}},
@@ -47,8 +47,8 @@ func TestResync(t *testing.T) {
 			now := time.Minute
 			for i, step := range tt.steps {
 				now += step.after
-				l := &Status{Info: info.Parse("role:slave\n" + string(bytes.ReplaceAll([]byte(step.look), []byte(" "), []byte("\n"))))}
-				require.Equal(t, step.pause > 0, r.update(now, l, step.complained), "step %d", i)
+				status := &Status{Info: info.Parse("role:slave\n" + string(bytes.ReplaceAll([]byte(step.info), []byte(" "), []byte("\n"))))}
+				require.Equal(t, step.pause > 0, r.update(now, status, step.complained), "step %d", i)
 				if step.pause > 0 {
 					require.Equal(t, step.pause, r.next-now, "step %d", i)
 				}

@@ -1,6 +1,6 @@
 //go:build linux
 
-// Package server runs the pod's server and brings it to its desired state. A Server gets that state from package agent, and
+// Package server runs the pod's server and brings it to its desired state. A Server gets that state from package controller, and
 // reports the server's Status. Its main goroutine is the only one that waits for the server:
 //
 //	server.go         starts processes, one after another
@@ -52,7 +52,7 @@ type Server struct {
 	release  engine.Release
 	children *process.Children
 	dir      Dir
-	shared   *unreplicated.State
+	shared   *unreplicated.Store
 	log      *slog.Logger
 	output   *output
 	onStatus func(*Status)
@@ -76,7 +76,7 @@ type Server struct {
 	lasting Lasting
 }
 
-// requests are what other goroutines want from the one of Run.
+// requests are set by other goroutines, and carried out by the goroutine of Run.
 type requests struct {
 	restored     atomic.Bool  // the next process loads a restored backup
 	dropped      atomic.Bool  // the next process starts without data
@@ -95,7 +95,7 @@ type Options struct {
 	Release  engine.Release
 	Children *process.Children
 	Dir      Dir
-	Shared   *unreplicated.State // scripts and settings of clients, which replication does not carry
+	Shared   *unreplicated.Store // scripts and settings of clients, which replication does not carry
 	Log      *slog.Logger
 	Output   io.Writer     // gets the server's log
 	Report   func(*Status) // the status must not be changed
@@ -198,15 +198,15 @@ func (s *Server) Run() (code int) {
 	}
 }
 
-// report completes a status and hands it to the agent.
-func (s *Server) report(l Status) {
-	l.Lasting = s.lasting
-	l.ConfigProblems = s.applied.problems
-	l.Overflows = s.output.overflows()
-	if l.UnwritableSince > 0 {
-		l.Warnings = s.output.warnings(s.now()-time.Minute, "")
+// report completes a status and passes it to the agent.
+func (s *Server) report(status Status) {
+	status.Lasting = s.lasting
+	status.ConfigProblems = s.applied.problems
+	status.Overflows = s.output.overflows()
+	if status.UnwritableSince > 0 {
+		status.Warnings = s.output.warnings(s.now()-time.Minute, "")
 	}
-	s.onStatus(&l)
+	s.onStatus(&status)
 }
 
 // backOff waits before a restart: not at all after the first death, then twice as long each
@@ -247,7 +247,7 @@ func (s *Server) runProcess() (code int, stopped bool) {
 	w.process, w.status.Answered = p, s.now()
 	defer w.close()
 	if s.restored.Load() || s.dropped.Load() {
-		p.Signal(syscall.SIGKILL) // that was meant for this process, and may have met the one before
+		p.Signal(syscall.SIGKILL) // the request was for this process, but its signal may have hit the previous one
 	}
 	w.run(func(pause time.Duration) bool {
 		select {
@@ -264,7 +264,7 @@ func (s *Server) runProcess() (code int, stopped bool) {
 		return true
 	})
 	if stopped {
-		return w.stop(), true
+		return w.shutDown(), true
 	}
 	w.handleExit()
 	return p.Code(), false
@@ -273,7 +273,7 @@ func (s *Server) runProcess() (code int, stopped bool) {
 // newWatcher returns the watcher of a process that is about to start.
 func (s *Server) newWatcher(start data.Start) *watcher {
 	// If the password changes meanwhile, it is applied again.
-	w := &watcher{Server: s, started: s.now(), masterPassword: s.settings.Login(acl.Replication), plainPort: s.settings.PlainPort()}
+	w := &watcher{Server: s, started: s.now(), masterPassword: s.settings.PasswordOf(acl.Replication), plainPort: s.settings.PlainPort()}
 	w.status = Status{Process: start.Process, Start: start, forks: start.Forks, Answered: s.now(), State: mastership.Loading, MinReplicas: s.settings.Replication.MinReplicasToWrite}
 	w.status.CommandsID = s.desired.Load().CommandsID // they were for the last process
 	if s.settings.Sharded() {
@@ -301,7 +301,7 @@ func (s *Server) Woken() bool {
 	}
 }
 
-// start starts the server as a replica of nobody: it keeps its data, and accepts neither
+// start starts the server detached: it keeps its data, and accepts neither
 // writes nor replicas until its first commands.
 func (s *Server) start(start data.Start) (*process.Process, error) {
 	if s.settings.Sharded() {
@@ -355,7 +355,7 @@ func (s *Server) SetDesired(d Desired) { s.desired.Store(&d) }
 // Desired returns the desired state.
 func (s *Server) Desired() Desired { return *s.desired.Load() }
 
-// Wake has the server's status read now.
+// Wake makes the server's goroutine read the status now.
 func (s *Server) Wake() {
 	select {
 	case s.wake <- struct{}{}:
@@ -396,7 +396,7 @@ func (s *Server) DisconnectReplica(ip string) {
 	}
 }
 
-// Stop ends the server, by force at the deadline, by package clock.
+// Stop shuts the server down, and kills it at the deadline (by package clock).
 func (s *Server) Stop(deadline time.Duration) {
 	s.deadline = time.Now().Add(deadline - s.now())
 	close(s.stopping)

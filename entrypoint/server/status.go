@@ -27,7 +27,7 @@ type Status struct {
 	MinReplicas  int           // min-replicas-to-write
 	forks        []data.Fork   // where the earlier histories of the data ended
 	Nodes        string        // the reply to CLUSTER NODES
-	Joined       bool          // it has been in a whole cluster
+	Joined       bool          // it has seen cluster_state ok
 	CommandsID   int           // the last Desired.Commands that it got
 	Restored     bool          // it started with a restored backup
 	ReadOnly     bool          // the disk is read-only or gone: no record can be saved

@@ -14,51 +14,50 @@ import (
 )
 
 const (
-	// A command that the server refuses is repeated after a pause, each time after twice as long.
+	// A command that the server refuses is repeated after a pause, which doubles each time.
 	firstPause = 100 * time.Millisecond
 	lastPause  = 3 * time.Second
-	// saveRate is how many bytes of memory a server saves a second, if it has not told yet:
-	// slow, to be safe.
+	// saveRate is how many bytes of memory a server saves a second, until it has saved a snapshot.
+	// It is low, to be safe.
 	saveRate = 50 << 20
 )
 
-// stop ends the server because its pod ends, and returns the exit code.
-func (w *watcher) stop() int {
+// shutDown ends the server because its pod ends, and returns the exit code.
+func (w *watcher) shutDown() int {
 	w.close()
 	w.process.Signal(syscall.SIGCONT)
 	ctx, cancel := context.WithDeadline(context.Background(), w.deadline)
 	defer cancel()
-	if reply, err := w.tell(ctx, "INFO"); err == nil {
+	if reply, err := w.doAlone(ctx, "INFO"); err == nil {
 		w.status.Info = info.Parse(reply.Str)
 		if err := w.dir.Update(w.status.Info, w.desired.Load().MasterPosition); err != nil {
-			w.log.Warn("can't note how far the data reaches", "error", err)
+			w.log.Warn("can't record the replication position", "error", err)
 		}
 	}
 	if w.status.replica() {
 		// From here on its data does not change, as after every clean stop.
 		for _, command := range w.detachCommands() {
-			_, _ = w.tell(ctx, command...)
+			_, _ = w.doAlone(ctx, command...)
 		}
 	}
-	how := w.howToStop()
+	how := w.shutdownMode()
 	w.log.Info("stopping the server", "how", how)
 	// Disconnect clients first. Otherwise they would wait while the server saves, and lose the commands that they send in
 	// that time. Kubernetes sends new connections to other pods.
-	_, _ = w.tell(ctx, "CLIENT", "KILL", "TYPE", "normal")
-	how = w.shutdown(ctx, how)
+	_, _ = w.doAlone(ctx, "CLIENT", "KILL", "TYPE", "normal")
+	how = w.sendShutdown(ctx, how)
 	if w.process.Code() == 0 && w.status.Info != nil && !w.status.Loading() {
 		if err := w.dir.MarkStopped(how == "SAVE"); err != nil {
-			w.log.Warn("can't note that the data is complete", "error", err)
+			w.log.Warn("can't record that the data is complete", "error", err)
 		}
 	}
 	return w.process.Code()
 }
 
-// howToStop chooses whether the server saves a snapshot as it stops. An empty one replaces a good one only if all
-// keys were deleted: a server without a master may have lost them. One that comes back as a replica goes on from a
-// snapshot, which it can't from an append-only file. That is worth no more than the time that is left; without such
-// a file nothing is lost by trying.
-func (w *watcher) howToStop() string {
+// shutdownMode chooses whether the server saves a final snapshot. An empty snapshot replaces a good one only if all
+// keys were deleted: a server without a master may have lost them. A replica can resync partially from a snapshot, but not
+// from an append-only file. So it saves one even if it has that file, but only if there is enough time.
+func (w *watcher) shutdownMode() string {
 	i := w.status.Info
 	only := w.settings.Data.Persistence == settings.RDB
 	rejoins := w.settings.Data.Persistence == settings.AOF && w.settings.Data.Volume && w.status.replica() && w.status.SaveTime() < time.Until(w.deadline)
@@ -77,14 +76,14 @@ func (s *Status) SaveTime() time.Duration {
 	return time.Duration(s.Info.Int("used_memory")/saveRate+1) * time.Second
 }
 
-// shutdown repeats the command until the server ends: one that has just started, or that
+// sendShutdown repeats the command until the server ends: one that has just started, or that
 // writes its first append-only file, refuses it for a while. One that can't save goes without: at once if it has an
 // append-only file, otherwise in the second half of the time. Never SIGTERM: the server would decide itself whether
 // to save. It returns how the server ended.
-func (w *watcher) shutdown(ctx context.Context, how string) string {
+func (w *watcher) sendShutdown(ctx context.Context, how string) string {
 	began := time.Now()
 	for pause := firstPause; ctx.Err() == nil; pause = min(2*pause, lastPause) {
-		_, err := w.tell(ctx, "SHUTDOWN", how)
+		_, err := w.doAlone(ctx, "SHUTDOWN", how)
 		var refused resp.Error
 		if errors.As(err, &refused) && how == "SAVE" && (w.settings.Data.Persistence == settings.AOF && !savesFile(w.status.Info) || time.Since(began) > time.Until(w.deadline)) {
 			w.log.Warn("the server can't save a snapshot: stopping it without", "error", err)
@@ -103,8 +102,8 @@ func (w *watcher) shutdown(ctx context.Context, how string) string {
 	return "SIGKILL"
 }
 
-// tell sends one command on a connection of its own.
-func (w *watcher) tell(ctx context.Context, args ...string) (resp.Value, error) {
+// doAlone sends one command on a connection of its own.
+func (w *watcher) doAlone(ctx context.Context, args ...string) (resp.Value, error) {
 	o := w.Login()
 	o.Timeout = time.Until(w.deadline)
 	conn, err := resp.Dial(ctx, o)

@@ -24,7 +24,7 @@ type users struct {
 func (s *Server) ReloadUsers() {
 	list, problems, err := acl.List(s.settings, s.secret)
 	if err != nil {
-		s.log.Warn("the users stay as they are", "error", err)
+		s.log.Warn("can't read the users: keeping the old ones", "error", err)
 		return
 	}
 	same := func(a, b acl.User) bool { return a.Name == b.Name && slices.Equal(a.Rules, b.Rules) }
@@ -32,7 +32,7 @@ func (s *Server) ReloadUsers() {
 		return
 	}
 	for _, problem := range problems {
-		s.log.Warn("a user is not as the settings say", "problem", problem)
+		s.log.Warn("can't configure a user", "problem", problem)
 	}
 	s.users.Store(&users{list, problems})
 	s.Wake()
@@ -48,7 +48,7 @@ func (s *Server) Identify(c *x509.Certificate) string {
 	return ""
 }
 
-// Guests reports whether clients may do without a login: then the default user has no password.
+// Guests reports whether clients need no login, because the default user has no password.
 func (s *Server) Guests() bool {
 	return !slices.ContainsFunc(s.users.Load().list, func(u acl.User) bool {
 		return u.Name == acl.Default && !slices.Contains(u.Rules, "nopass")
@@ -61,7 +61,7 @@ func (s *Server) firstUsers() []acl.User {
 	granted := map[string][]string{}
 	var first []acl.User
 	for _, u := range s.users.Load().list {
-		if !u.Known {
+		if !u.Builtin {
 			u.Rules = s.granted[u.Name]
 		}
 		if u.Rules == nil && u.Name == acl.Default {
@@ -96,7 +96,7 @@ func (w *watcher) applyUsers() {
 			w.granted[u.Name] = u.Rules
 		case errors.As(err, &refused) && !resp.IsCode(err, "LOADING"):
 			problem := fmt.Sprintf("user %s: the server refuses %s", u.Name, refusedRule(refused))
-			w.log.Warn("a user is not as the settings say", "problem", problem)
+			w.log.Warn("can't configure a user", "problem", problem)
 			problems = append(problems, problem)
 			continue
 		default:
@@ -133,7 +133,7 @@ func refusedRule(refused resp.Error) string {
 	}
 }
 
-// Accepts reports whether a password is that of a user, or without one whether the user needs none.
+// Accepts reports whether a user may log in with a password, or without one if it is "".
 func (s *Server) Accepts(user, password string) bool {
 	users := s.users.Load().list
 	i := slices.IndexFunc(users, func(u acl.User) bool { return u.Name == user })

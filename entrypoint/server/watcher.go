@@ -42,7 +42,7 @@ type watcher struct {
 	plainPort      int           // where it listens without TLS; 0: nowhere
 	gate           gate          // see cluster.go
 	answersReads   bool          // the server answers reads without a master, too
-	started        time.Duration // when the process was
+	started        time.Duration // when the process started
 
 	configured     *string                   // the configuration that the server last got
 	scripts        int                       // how many the server has loaded
@@ -66,7 +66,7 @@ func (w *watcher) close() {
 // poll reads the server's status, and reconciles it.
 func (w *watcher) poll() {
 	if w.status.State == mastership.Up {
-		// Fencing is urgent: if it fails, the server is stopped.
+		// Fencing is urgent: if it fails, the server is frozen.
 		w.setMinReplicas()
 	}
 	for range 4 {
@@ -223,17 +223,17 @@ func (w *watcher) onSilence() error {
 	return nil
 }
 
-// silence tells a server that hangs from one that is busy.
+// silence distinguishes a server that hangs from one that is busy.
 type silence struct {
 	last   time.Duration // when state was last called
 	length time.Duration // how long the server has not answered
 	idle   time.Duration // how long it has not used the CPU either
-	cpu    time.Duration // that it had used then
+	cpu    time.Duration // its CPU time at the last call
 }
 
-func (s *silence) begin(seen *Status, now time.Duration) {
+func (s *silence) begin(status *Status, now time.Duration) {
 	// Nobody knows what it did since its last answer.
-	since := min(now-seen.Answered, settledEvery)
+	since := min(now-status.Answered, settledEvery)
 	*s = silence{last: now, length: since, idle: since, cpu: -1}
 }
 

@@ -44,19 +44,19 @@ const (
 // NewPassword returns the Password in a Secret.
 func NewPassword(s *Secret) *Password {
 	now := time.Now()
-	return &Password{Secret: s, changed: now, readAt: now, known: Validities{Hash(s.Text()): {Read: now}}, learned: make(chan struct{})}
+	return &Password{Secret: s, changed: now, readAt: now, known: Validities{Hash(s.Latest()): {Read: now}}, learned: make(chan struct{})}
 }
 
-// Texts returns the passwords that this pod has read, the latest first.
-func (p *Password) Texts() []string {
+// Values returns the passwords that this pod has read, the latest first.
+func (p *Password) Values() []string {
 	if p == nil {
 		return []string{""}
 	}
-	return p.Secret.Texts()
+	return p.Secret.Values()
 }
 
-// Text returns the latest password; "" if there is none.
-func (p *Password) Text() string { return p.Texts()[0] }
+// Latest returns the latest password; "" if there is none.
+func (p *Password) Latest() string { return p.Values()[0] }
 
 // Overlap returns how long a password stays valid after it was replaced.
 func (p *Password) Overlap() time.Duration { return p.overlap }
@@ -168,8 +168,8 @@ func (p *Password) Learn(other Validities) {
 	}
 }
 
-// Recall restores what this pod knew before it was restarted. The password may have changed since.
-func (p *Password) Recall(before Validities) {
+// Restore restores what this pod knew before it was restarted. The password may have changed since.
+func (p *Password) Restore(before Validities) {
 	p.Learn(before)
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -184,7 +184,7 @@ func (p *Password) Reload() (changed bool, err error) {
 	changed, err = p.Secret.Reload()
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	mine := Hash(p.Text())
+	mine := Hash(p.Latest())
 	own, known := p.known[mine]
 	settled := time.Since(p.changed) > settleTime
 	if changed {
@@ -221,7 +221,7 @@ func (p *Password) replace(at time.Time) {
 	if last := p.known.decided(); !at.After(last) { // clocks differ
 		at = last.Add(1)
 	}
-	latest, changed := Hash(p.Text()), false
+	latest, changed := Hash(p.Latest()), false
 	for hash, v := range p.known {
 		if hash != latest && v.Until.IsZero() {
 			p.known[hash], changed = Validity{At: at, Until: time.Now().Add(p.overlap), Read: v.Read}, true

@@ -15,26 +15,26 @@ type Secret struct {
 	path    string
 	overlap time.Duration
 	reading sync.Mutex
-	valid   atomic.Pointer[[]text] // the latest first
+	valid   atomic.Pointer[[]version] // the latest first
 }
 
-type text struct {
+type version struct {
 	string
 	until time.Time // zero: it is the latest
 }
 
-// Fixed is a Secret that never changes.
+// Fixed returns a Secret that never changes.
 func Fixed(content string) *Secret {
 	s := &Secret{}
-	s.valid.Store(&[]text{{string: content}})
+	s.valid.Store(&[]version{{string: content}})
 	return s
 }
 
-// Text returns the latest content; "" if there is none.
-func (s *Secret) Text() string { return s.Texts()[0] }
+// Latest returns the latest content; "" if there is none.
+func (s *Secret) Latest() string { return s.Values()[0] }
 
-// Texts returns all valid contents, the latest first.
-func (s *Secret) Texts() []string {
+// Values returns all valid contents, the latest first.
+func (s *Secret) Values() []string {
 	if s == nil {
 		return []string{""}
 	}
@@ -55,11 +55,11 @@ func (s *Secret) Reload() (changed bool, err error) {
 	s.reading.Lock()
 	defer s.reading.Unlock()
 	content, err := ReadSecret(s.path)
-	if err != nil || content == s.Text() {
+	if err != nil || content == s.Latest() {
 		return false, err
 	}
 	now := time.Now()
-	valid := []text{{string: content}}
+	valid := []version{{string: content}}
 	for _, t := range *s.valid.Load() {
 		if t.until.IsZero() {
 			t.until = now.Add(s.overlap)

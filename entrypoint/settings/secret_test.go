@@ -69,12 +69,12 @@ func TestSecretBeforeEnds(t *testing.T) {
 			require.True(t, changed)
 			time.Sleep(25 * time.Minute)
 		}
-		require.Equal(t, []string{"two", "three"}, s.Texts())
+		require.Equal(t, []string{"two", "three"}, s.Values())
 		require.NoError(t, os.WriteFile(s.path, []byte("\n"), 0o600))
 		_, err := s.Reload()
 		require.ErrorContains(t, err, "is empty")
 		time.Sleep(time.Hour)
-		require.Equal(t, []string{"two"}, s.Texts())
+		require.Equal(t, []string{"two"}, s.Values())
 	})
 }
 
@@ -169,7 +169,7 @@ func TestAnotherSecret(t *testing.T) {
 			for i := range pods {
 				before := pods[i].Known()
 				pods[i] = passwordOf(t, to)
-				pods[i].Recall(before)
+				pods[i].Restore(before)
 				pass(t, 10*time.Minute, pods...)
 			}
 			for _, p := range pods {
@@ -193,7 +193,7 @@ func TestPasswordOfAnOldVolume(t *testing.T) {
 		p.becomes(t, "two")
 		pass(t, 48*time.Hour, p)
 		back := passwordOf(t, "two")
-		back.Recall(gone.Known())
+		back.Restore(gone.Known())
 		meet(p, back)
 		p.requireValid(t, "two")
 		back.requireValid(t, "two")
@@ -206,11 +206,11 @@ func TestPasswordBeforeOutlivesAllPods(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		old := passwordOf(t, "one")
 		first, second := passwordOf(t, "two"), passwordOf(t, "two")
-		first.Recall(old.Known())
+		first.Restore(old.Known())
 		meet(first, second)
 		time.Sleep(50 * time.Minute)
 		again := passwordOf(t, "two")
-		again.Recall(first.Known())
+		again.Restore(first.Known())
 		meet(again, second)
 		second.requireValid(t, "one", "two")
 		time.Sleep(11 * time.Minute)
@@ -264,5 +264,5 @@ func TestStalledFileDelaysNobody(t *testing.T) {
 	_, err = file.WriteString("second")
 	require.NoError(t, errors.Join(err, file.Close()))
 	require.NoError(t, <-reload)
-	require.Equal(t, "second", p.Text())
+	require.Equal(t, "second", p.Latest())
 }

@@ -9,9 +9,9 @@
 //	CLUSTER_ID            "<namespace>/<release>"; peers of another id are refused
 //	ROLE                  master, replica or sentinel: which StatefulSet this pod belongs to; shard: one of a sharded release; backup: none, it makes a backup (required)
 //	MASTER                host name of the master's pod, in a shard of its first; empty for a standalone server
-//	PEERS_FILE            file with the host names of all expected pods, one a line, those of a shard together; read again whenever it changes
-//	PEER_SERVICES         host names, by comma, of headless Services whose addresses add to the peers
-//	PREVIOUS_SERVICES     host names, by comma, of headless Services of the release's pods under another architecture
+//	PEERS_FILE            file with the host names of all expected pods, one per line, those of a shard together; read again whenever it changes
+//	PEER_SERVICES         host names, comma-separated, of headless Services whose addresses add to the peers
+//	PREVIOUS_SERVICES     host names, comma-separated, of headless Services of the release's pods under another architecture
 //	LOCATION_FILE         file that names the StatefulSet with the release's data; it is called like the Secret that it is from
 //	HOSTS_FILE            file in the form of hosts(5) that is asked instead of DNS
 //	SERVER                the server's binary (default: valkey-server or redis-server in PATH)
@@ -23,17 +23,17 @@
 //	BUS_PORT              where the servers of a sharded release talk to each other (default 16379)
 //	HTTP_ADDRESS          probes, metrics, status (default ":9121")
 //	EXPORTER_NAMES        true to serve metrics under the names of redis_exporter, too (default false)
-//	CONTROL_ADDRESS       what peers ask of each other (default ":9122")
+//	CONTROL_ADDRESS       requests between pods (default ":9122")
 //	KEY_FILE              file with the key by which the pods know each other (required beside MASTER)
 //	PASSWORD_FILE         file with the password of the default user; empty: no authentication
-//	PASSWORD_OVERLAP      how long the password before stays valid after a change (default 1h)
-//	USERS_FILES           ACL files, by comma, with more users of the server; read again when they change
+//	PASSWORD_OVERLAP      how long the old password stays valid after a change (default 1h)
+//	USERS_FILES           ACL files, comma-separated, with more users of the server; read again when they change
 //	EXTERNAL_MASTER       "host:port" of a server outside the release: until the release is promoted, its master's pod replicates from it
 //	EXTERNAL_USERNAME     the user name there (default: the default user)
 //	EXTERNAL_PASSWORD_FILE
 //	                      file with the password there; empty: no authentication
 //	EXTERNAL_CA_FILE      file with the CA of its certificate; empty: that server has no TLS
-//	EXTERNAL_TLS_NAMES    names, by comma: the certificate has to be valid for one of them; *: for any (default: the host in EXTERNAL_MASTER)
+//	EXTERNAL_TLS_NAMES    names, comma-separated: the certificate has to be valid for one of them; *: for any (default: the host in EXTERNAL_MASTER)
 //	TLS_CERT_FILE, TLS_KEY_FILE
 //	                      certificate and key of this pod's server, read again when they change; empty: no TLS
 //	TLS_CA_FILE           file with the CAs of pods and clients; none or no such file: the system's
@@ -41,11 +41,11 @@
 //	TLS_CLIENTS           no, optional or yes: whether clients need a certificate (default no)
 //	TLS_CLIENTS_USER      CN or URI: the field of a client's certificate that names its user; empty: none
 //	TLS_PLAINTEXT         true if clients may connect without TLS as well (default false)
-//	CONFIG_FILES          server configuration files, by comma, the last one wins; read again when they change
+//	CONFIG_FILES          server configuration files, comma-separated, the last one wins; read again when they change
 //	MAXMEMORY_PERCENT     maxmemory as a part of the container's memory limit, unless these files set it; 0: none (default 75)
 //	PERSISTENCE           aof, rdb or none (default none)
 //	DISKLESS_SYNC_DELAY   seconds to wait for more replicas before a full sync (default 0)
-//	EMPTY_MASTER          hold or start: what a master does that can't tell whether its peers hold newer data (default hold)
+//	EMPTY_MASTER          hold or start: what a master does if it can't tell whether its peers hold newer data (default hold)
 //	BOOTSTRAP_WAIT        how long to wait for peers that do not answer (default 30s)
 //	MAX_LAG               a replica further behind is not ready and does not count (default 10s)
 //	MIN_REPLICAS_TO_WRITE the master refuses writes with fewer replicas (default 0)
@@ -58,18 +58,18 @@
 //	DURABILITY            async, or replicated: writes there are answered when MIN_REPLICAS_TO_WRITE replicas have them, or if that is 0 half of all (default async)
 //	DURABILITY_TIMEOUT    how long they wait for that (default 2s)
 //	FAILBACK              auto or never: whether the master's pod takes mastership back (default auto; without PROXY_ADDRESS always, and at once)
-//	FAILBACK_AFTER        how long all has to be quiet before (default 60s)
+//	FAILBACK_AFTER        how long all pods have to be healthy first (default 60s)
 //	PRIORITY              0: where masters are elected, this pod is one only while no other can be (default 100)
 //	FAILOVER              true: when the master is lost, the other pods elect another (default false; with SENTINELS_FILE always true)
 //	FAILOVER_POLICY       safe, or available: after BOOTSTRAP_WAIT they do so without the pods that may hold newer data (default safe)
-//	SENTINELS_FILE        file with the host names of all Sentinels' pods, one a line; none: there are no Sentinels
+//	SENTINELS_FILE        file with the host names of all Sentinels' pods, one per line; none: there are no Sentinels
 //	SENTINEL_PORT         where they listen (default 26379)
 //	SENTINEL_TLS_PORT     where they listen for TLS (default 26390)
 //	SENTINEL_NAME         what they call the master (default mymaster)
 //	SENTINEL_QUORUM       how many of them have to miss the master (default: most)
 //	SENTINEL_DOWN_AFTER   how long it may leave them without an answer before they call it down (default and least: 1.5s)
 //	BACKUP_BUCKET         the bucket with the release's backups (required for a backup)
-//	BACKUP_STORE          who keeps it: s3 (Amazon, and others with its protocol), gcs (Google) or azure (default s3)
+//	BACKUP_STORE          the provider: s3 (Amazon, and others with its protocol), gcs (Google) or azure (default s3)
 //	BACKUP_ENDPOINT       where it is (default: Amazon's, in the region, or Google's; required for azure)
 //	BACKUP_REGION         its region (default us-east-1)
 //	BACKUP_FOLDER         the folder in it (default: CLUSTER_ID)
@@ -115,7 +115,7 @@ const (
 	None = "none"
 )
 
-// What a master does that can't tell whether its peers have newer data.
+// What a master does if it can't tell whether its peers have newer data.
 const (
 	Hold  = "hold"
 	Start = "start"
@@ -145,8 +145,8 @@ type Settings struct {
 	AnnounceHost   string
 	ClusterID      string
 	Role           string
-	Shard          string // the StatefulSet whose pods elect a master among them; "" if the release has no shards
-	Master         string
+	Shard          string  // the StatefulSet whose pods elect a master among them; "" if the release has no shards
+	Home           string  // the host name of the pod that begins as master: see MASTER
 	Key            *Secret // only the release's pods have it
 	Password       *Password
 	HTTPAddress    string
@@ -254,9 +254,9 @@ func Read(environ []string) (Settings, error) {
 		PodIP:         r.address("POD_IP"),
 		ClusterID:     r.text("CLUSTER_ID", ""),
 		Role:          r.oneOf("ROLE", "", Master, Replica, Sentinel, Shard, Backup),
-		Master:        r.text("MASTER", ""),
+		Home:          r.text("MASTER", ""),
 		HTTPAddress:   r.text("HTTP_ADDRESS", ":9121"),
-		ExporterNames: r.truth("EXPORTER_NAMES"),
+		ExporterNames: r.boolean("EXPORTER_NAMES"),
 		Key:           r.secret("KEY_FILE", keyOverlap),
 		TLS:           r.encryption(r.values["EXTERNAL_MASTER"]),
 		GracePeriod:   r.duration("GRACE_PERIOD", 30*time.Second, 5*time.Second),
@@ -271,8 +271,8 @@ func Read(environ []string) (Settings, error) {
 		Data: Data{
 			LocationFile:   r.text("LOCATION_FILE", ""),
 			Dir:            r.text("DATA_DIR", "/data/valkey"),
-			Volume:         r.truth("DATA_VOLUME"),
-			ReplicaVolumes: r.truth("REPLICA_VOLUMES"),
+			Volume:         r.boolean("DATA_VOLUME"),
+			ReplicaVolumes: r.boolean("REPLICA_VOLUMES"),
 			Persistence:    r.oneOf("PERSISTENCE", None, AOF, RDB, None),
 			RestoreFrom:    r.text("RESTORE_FROM", ""),
 		},
@@ -303,7 +303,7 @@ func Read(environ []string) (Settings, error) {
 			Failback:       r.oneOf("FAILBACK", Auto, Auto, Never),
 			Priority:       r.number("PRIORITY", 100, 0, 1000000),
 			FailbackAfter:  r.duration("FAILBACK_AFTER", 60*time.Second, 0),
-			Failover:       r.truth("FAILOVER"),
+			Failover:       r.boolean("FAILOVER"),
 			FailoverPolicy: r.oneOf("FAILOVER_POLICY", Safe, Safe, Available),
 		},
 		Proxy: Proxy{
@@ -326,20 +326,20 @@ func Read(environ []string) (Settings, error) {
 	if password := r.secret("PASSWORD_FILE", r.duration("PASSWORD_OVERLAP", time.Hour, 0)); password != nil {
 		s.Password = NewPassword(password)
 	}
-	if s.Master != "" && s.Key == nil {
+	if s.Home != "" && s.Key == nil {
 		r.fail("KEY_FILE", "is required beside %sMASTER: the pods know each other by this key", prefix)
 	}
 	s.Election.Failover = s.Election.Failover || s.Sentinel.File != ""
 	s.AnnounceHost = r.host("ANNOUNCE_HOST", s.PodIP)
 	s.Peers.ControlPort = r.portOf("CONTROL_ADDRESS", s.Peers.ControlAddress)
 	r.portOf("HTTP_ADDRESS", s.HTTPAddress)
-	if s.Role != Master && s.Master == "" {
+	if s.Role != Master && s.Home == "" {
 		r.fail("MASTER", "is required for a %s: the host name of the pod that begins as master", s.Role)
 	}
-	if s.Master != "" && s.Peers.File == "" && s.Role != Backup {
+	if s.Home != "" && s.Peers.File == "" && s.Role != Backup {
 		r.fail("PEERS_FILE", "is required beside %sMASTER: the master asks all of them before it starts", prefix)
 	}
-	if s.Master != "" && s.PodIP == "" {
+	if s.Home != "" && s.PodIP == "" {
 		r.fail("POD_IP", "is required beside %sMASTER: peers and servers know a pod by the address that it announces", prefix)
 	}
 	if s.Proxy.Address != "" {
@@ -372,8 +372,8 @@ func (r *reader) checkExternal(s Settings) {
 	}
 }
 
-// Sentinels reports whether the release has Sentinels.
-func (s Settings) Sentinels() bool { return s.Sentinel.File != "" }
+// HasSentinels reports whether the release has Sentinels.
+func (s Settings) HasSentinels() bool { return s.Sentinel.File != "" }
 
 // Sharded reports whether the release has several masters, each for a part of the keys.
 func (s Settings) Sharded() bool { return s.Shard != "" }
@@ -387,11 +387,11 @@ func (s Settings) Location() string {
 	return s.ClusterID + "-" + role
 }
 
-// Moves reports whether any pod can be master. Clients then reach the master through the write endpoint.
-func (s Settings) Moves() bool { return s.Proxy.Address != "" }
+// HasEndpoint reports whether clients reach the master through the write endpoint. Then any pod can be master.
+func (s Settings) HasEndpoint() bool { return s.Proxy.Address != "" }
 
-// Named reports whether Sentinels tell clients names, not addresses.
-func (s Settings) Named() bool { return s.AnnounceHost != s.PodIP }
+// AnnouncesNames reports whether Sentinels tell clients names, not addresses.
+func (s Settings) AnnouncesNames() bool { return s.AnnounceHost != s.PodIP }
 
 // keyOverlap is how long a key is valid after it was replaced: longer than any pod needs to read the new one.
 const keyOverlap = 10 * time.Minute
@@ -400,7 +400,7 @@ const keyOverlap = 10 * time.Minute
 // the release's keys and the user's name.
 func (s Settings) PasswordsOf(user string) []string {
 	var all []string
-	for _, key := range s.Key.Texts() {
+	for _, key := range s.Key.Values() {
 		mac := hmac.New(sha256.New, []byte(key))
 		mac.Write([]byte(user + "\n" + s.ClusterID))
 		all = append(all, hex.EncodeToString(mac.Sum(nil)))
@@ -408,14 +408,20 @@ func (s Settings) PasswordsOf(user string) []string {
 	return all
 }
 
-// Login returns the latest of PasswordsOf.
-func (s Settings) Login(user string) string { return s.PasswordsOf(user)[0] }
+// PasswordOf returns the latest of PasswordsOf.
+func (s Settings) PasswordOf(user string) string { return s.PasswordsOf(user)[0] }
 
 // ServerSocket returns the path of the server's local socket.
 func (s Settings) ServerSocket() string { return filepath.Join(s.Server.RunDir, "server.sock") }
 
+// HomePod returns the name of the pod that begins as master; "" for a standalone server.
+func (s Settings) HomePod() string {
+	pod, _, _ := strings.Cut(s.Home, ".")
+	return pod
+}
+
 // Standalone reports whether the release has only this server.
-func (s Settings) Standalone() bool { return s.Master == "" }
+func (s Settings) Standalone() bool { return s.Home == "" }
 
 type reader struct {
 	values map[string]string
@@ -477,7 +483,7 @@ func (r *reader) duration(name string, fallback, low time.Duration) time.Duratio
 	return d
 }
 
-func (r *reader) truth(name string) bool { return r.oneOf(name, "false", "true", "false") == "true" }
+func (r *reader) boolean(name string) bool { return r.oneOf(name, "false", "true", "false") == "true" }
 
 func (r *reader) list(name string) []string {
 	var items []string

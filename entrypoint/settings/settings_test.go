@@ -41,7 +41,7 @@ func TestReadAll(t *testing.T) {
 	})
 	require.NoError(t, err)
 	require.Equal(t, []string{"a", "b"}, s.Peers.Services)
-	require.Equal(t, "s3cret=x ", s.Password.Text())
+	require.Equal(t, "s3cret=x ", s.Password.Latest())
 	require.Equal(t, []string{conf, conf}, s.Server.ConfigFiles)
 	require.Equal(t, 7000, s.Peers.ControlPort)
 	require.Equal(t, None, s.Data.Persistence, "a replica without a volume persists nothing")

@@ -25,7 +25,7 @@ func (r *reader) store(s Settings) Store {
 		Region:    r.text("BACKUP_REGION", "us-east-1"),
 		Folder:    r.text("BACKUP_FOLDER", cmp.Or(s.ClusterID, s.PodName)),
 		Keep:      r.number("BACKUP_KEEP", 7, 0, 100000),
-		Encrypt:   r.truth("BACKUP_ENCRYPT"),
+		Encrypt:   r.boolean("BACKUP_ENCRYPT"),
 		SecretDir: r.text("BACKUP_SECRET_DIR", ""),
 	}
 	b.Endpoint = r.text("BACKUP_ENDPOINT", map[string]string{

@@ -29,7 +29,7 @@ func (r *reader) encryption(external string) TLS {
 		SentinelPort: r.number("SENTINEL_TLS_PORT", 26390, 1, 65535),
 		Clients:      r.oneOf("TLS_CLIENTS", certs.No, certs.No, certs.Optional, certs.Yes),
 		ClientsUser:  r.oneOf("TLS_CLIENTS_USER", "", "", certs.CN, certs.URI),
-		Plaintext:    r.truth("TLS_PLAINTEXT"),
+		Plaintext:    r.boolean("TLS_PLAINTEXT"),
 	}
 	files := certs.Files{Cert: r.values["TLS_CERT_FILE"], Key: r.values["TLS_KEY_FILE"], CA: r.values["TLS_CA_FILE"], Servers: r.list("EXTERNAL_CA_FILE"), Clients: t.Clients}
 	if files.Cert == "" {
@@ -55,9 +55,9 @@ func (r *reader) encryption(external string) TLS {
 	return t
 }
 
-// Encryption returns the TLS configuration for connections to a server of the release, or to the
+// TLSTo returns the TLS configuration for connections to a server of the release, or to the
 // external master; nil: no TLS. The port says which, because it is the same in all pods.
-func (s Settings) Encryption(address string) *tls.Config {
+func (s Settings) TLSTo(address string) *tls.Config {
 	_, port, _ := net.SplitHostPort(address)
 	switch {
 	case address == s.External.Address:
@@ -72,19 +72,19 @@ func (s Settings) Encryption(address string) *tls.Config {
 // Encrypts reports whether this pod replicates over TLS where others can. In a cluster all servers have to do the same. Beside
 // Sentinels, replicas announce the port that others can watch without TLS.
 func (s Settings) Encrypts() bool {
-	return s.TLS.Only() || s.TLS.Certs != nil && !s.Sentinels() && !s.Sharded()
+	return s.TLS.Only() || s.TLS.Certs != nil && !s.HasSentinels() && !s.Sharded()
 }
 
-// SentinelAt returns the port at which Sentinels reach each other.
-func (s Settings) SentinelAt() int {
+// AnnouncedSentinelPort returns the port at which Sentinels reach each other.
+func (s Settings) AnnouncedSentinelPort() int {
 	if s.TLS.Only() {
 		return s.TLS.SentinelPort
 	}
 	return s.Sentinel.Port
 }
 
-// ServerAt returns the port of this pod's server that Sentinels announce to clients.
-func (s Settings) ServerAt() int {
+// AnnouncedPort returns the port of this pod's server that Sentinels announce to clients.
+func (s Settings) AnnouncedPort() int {
 	if s.TLS.Only() {
 		return s.TLS.Port
 	}

@@ -33,10 +33,10 @@ func TestReadTLS(t *testing.T) {
 			require.NoError(t, err)
 			require.Equal(t, tt.plain, s.PlainPort())
 			for _, address := range tt.wantTLS {
-				require.NotNil(t, s.Encryption(address), address)
+				require.NotNil(t, s.TLSTo(address), address)
 			}
 			for _, address := range tt.wantNot {
-				require.Nil(t, s.Encryption(address), address)
+				require.Nil(t, s.TLSTo(address), address)
 			}
 		})
 	}

@@ -35,7 +35,7 @@ func (p *Pages) get(path string) response {
 		return asJSON(statusOK, p.status())
 	case "/metrics":
 		var body bytes.Buffer
-		_ = p.metrics(&body) // a buffer takes everything
+		_ = p.metrics(&body) // writing to a buffer never fails
 		return response{statusOK, "text/plain; version=0.0.4; charset=utf-8", body.Bytes()}
 	default:
 		return failure(statusNotFound)

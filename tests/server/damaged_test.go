@@ -179,8 +179,8 @@ func TestEitherFileWillDo(t *testing.T) {
 	r.Fill("key", 1000, 100)
 	p := r.Replicas[0]
 	complete := func() error {
-		var noted data.State
-		err := (&data.Pair{Path: filepath.Join(p.Data(), data.StateFile)}).Load(&noted)
+		var noted data.Metadata
+		err := (&data.Pair{Path: filepath.Join(p.Data(), data.MetadataFile)}).Load(&noted)
 		if err == nil && !noted.Complete {
 			err = errors.New("it is being written")
 		}

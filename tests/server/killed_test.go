@@ -185,8 +185,8 @@ func waitAlone(r *release.Release) {
 				return fmt.Errorf("%s acknowledged something %d s ago", replica.IP, replica.Lag)
 			}
 		}
-		var noted data.State
-		err = (&data.Pair{Path: filepath.Join(r.Master.Data(), data.StateFile)}).Load(&noted)
+		var noted data.Metadata
+		err = (&data.Pair{Path: filepath.Join(r.Master.Data(), data.MetadataFile)}).Load(&noted)
 		if err == nil && !noted.Alone {
 			err = errors.New("a replica may have as much")
 		}

@@ -115,10 +115,10 @@ func TestPasswordIsNoKey(t *testing.T) {
 		port, err := strconv.Atoi(release.ControlPort)
 		require.NoError(t, err)
 		for _, p := range r.Pods() {
-			_, err := peer.NewClient(peer.NewKey(known.ClusterID, known.Key.Texts), port).Open(t.Context(), p.IP)
+			_, err := peer.NewClient(peer.NewKey(known.ClusterID, known.Key.Values), port).Open(t.Context(), p.IP)
 			require.ErrorIs(t, err, peer.ErrForeign)
 			for _, user := range []string{acl.Replication, acl.Test, acl.Shard} {
-				require.True(t, resp.IsCode(try(p.Address(), user, known.Login(user)), "WRONGPASS"), user)
+				require.True(t, resp.IsCode(try(p.Address(), user, known.PasswordOf(user)), "WRONGPASS"), user)
 			}
 		}
 	}
@@ -129,7 +129,7 @@ func waitKey(t *testing.T, r *release.Release) {
 	t.Helper()
 	key, err := settings.ReadSecret(r.KeyFile())
 	require.NoError(t, err)
-	login := settings.Settings{ClusterID: release.ClusterID, Key: settings.Fixed(key)}.Login(acl.Test)
+	login := settings.Settings{ClusterID: release.ClusterID, Key: settings.Fixed(key)}.PasswordOf(acl.Test)
 	release.Eventually(t, release.Patience, "the new key everywhere", func() error {
 		var errs []error
 		for _, p := range r.Pods() {

@@ -30,7 +30,7 @@ func TestOldSnapshotIsReplaced(t *testing.T) {
 	r.WaitInSync()
 	release.Eventually(t, release.Patience, "a new snapshot in the place of the old", func() error {
 		after, err := rdb.ReadFile(dump)
-		if err == nil && after.Replication.Replid == before.Replication.Replid {
+		if err == nil && after.Replid == before.Replid {
 			err = errors.New("the snapshot is the old one")
 		}
 		return err

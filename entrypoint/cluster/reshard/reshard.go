@@ -44,7 +44,7 @@ const (
 // link is a pair of connections, to both servers.
 type link struct {
 	Source
-	own, target *resp.Conn
+	source, target *resp.Conn
 }
 
 func (s Source) link(ctx context.Context, to cluster.Node) (link, error) {
@@ -60,7 +60,7 @@ func (s Source) link(ctx context.Context, to cluster.Node) (link, error) {
 }
 
 func (l link) close() {
-	l.own.Close()
+	l.source.Close()
 	l.target.Close()
 }
 
@@ -87,7 +87,7 @@ func (s Source) Move(ctx context.Context, move cluster.Move) error {
 
 // copyFunctions copies functions to a new shard, because clients call them in every shard.
 func (l link) copyFunctions(ctx context.Context) error {
-	functions, err := l.own.Do(ctx, "FUNCTION", "DUMP")
+	functions, err := l.source.Do(ctx, "FUNCTION", "DUMP")
 	if err != nil {
 		return fmt.Errorf("read functions: %w", err)
 	}
@@ -102,7 +102,7 @@ func (l link) copyFunctions(ctx context.Context) error {
 // back and delete its keys.
 func (l link) raiseEpoch(ctx context.Context) error {
 	for began := time.Now(); ; {
-		own, err := epoch(ctx, l.own)
+		own, err := epoch(ctx, l.source)
 		if err != nil {
 			return err
 		}
@@ -164,7 +164,7 @@ func (s Source) moveFrom(ctx context.Context, slots <-chan string, to cluster.No
 		return err
 	}
 	defer l.close()
-	id, err := l.own.Do(ctx, "CLUSTER", "MYID")
+	id, err := l.source.Do(ctx, "CLUSTER", "MYID")
 	if err != nil {
 		return err
 	}
@@ -181,11 +181,11 @@ func (l link) moveSlot(ctx context.Context, own string, to cluster.Node, i strin
 	if _, err := l.target.Do(ctx, "CLUSTER", "SETSLOT", i, "IMPORTING", own); err != nil {
 		return err
 	}
-	if _, err := l.own.Do(ctx, "CLUSTER", "SETSLOT", i, "MIGRATING", to.ID); err != nil {
+	if _, err := l.source.Do(ctx, "CLUSTER", "SETSLOT", i, "MIGRATING", to.ID); err != nil {
 		return err
 	}
 	for {
-		keys, err := l.own.Do(ctx, "CLUSTER", "GETKEYSINSLOT", i, strconv.Itoa(batch))
+		keys, err := l.source.Do(ctx, "CLUSTER", "GETKEYSINSLOT", i, strconv.Itoa(batch))
 		if err != nil {
 			return err
 		}
@@ -201,7 +201,7 @@ func (l link) moveSlot(ctx context.Context, own string, to cluster.Node, i strin
 		for _, key := range keys.Array {
 			command = append(command, key.Str)
 		}
-		if _, err := l.own.Do(ctx, command...); err != nil {
+		if _, err := l.source.Do(ctx, command...); err != nil {
 			return err
 		}
 	}
@@ -209,7 +209,7 @@ func (l link) moveSlot(ctx context.Context, own string, to cluster.Node, i strin
 	if _, err := l.target.Do(ctx, "CLUSTER", "SETSLOT", i, "NODE", to.ID); err != nil {
 		return err
 	}
-	_, err := l.own.Do(ctx, "CLUSTER", "SETSLOT", i, "NODE", to.ID)
+	_, err := l.source.Do(ctx, "CLUSTER", "SETSLOT", i, "NODE", to.ID)
 	return err
 }
 
@@ -227,7 +227,7 @@ func (l link) moveAtOnce(ctx context.Context, move cluster.Move) error {
 		for _, r := range move.Slots.Part(moved, l.AtOnce).Ranges() {
 			command = append(command, strconv.Itoa(r[0]), strconv.Itoa(r[1]))
 		}
-		if _, err := l.own.Do(ctx, append(command, "NODE", move.To.ID)...); err != nil {
+		if _, err := l.source.Do(ctx, append(command, "NODE", move.To.ID)...); err != nil {
 			return fmt.Errorf("move slots: %w", err)
 		}
 		if err := l.watch(ctx, job{}); err != nil {
@@ -260,7 +260,7 @@ func (l link) watch(ctx context.Context, last job) error {
 }
 
 func (l link) cancel(ctx context.Context) error {
-	_, err := l.own.Do(ctx, "CLUSTER", "CANCELSLOTMIGRATIONS")
+	_, err := l.source.Do(ctx, "CLUSTER", "CANCELSLOTMIGRATIONS")
 	if resp.IsCode(err, "ERR") {
 		return nil // it has just ended
 	}
@@ -275,7 +275,7 @@ func (j job) ended() bool {
 }
 
 func (l link) job(ctx context.Context) (job, error) {
-	all, err := l.own.Do(ctx, "CLUSTER", "GETSLOTMIGRATIONS")
+	all, err := l.source.Do(ctx, "CLUSTER", "GETSLOTMIGRATIONS")
 	if err != nil || len(all.Array) == 0 {
 		return job{}, err
 	}

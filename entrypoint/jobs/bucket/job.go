@@ -84,7 +84,7 @@ func (j Job) try(ctx context.Context) error {
 // tidy deletes what failed jobs left behind, and all backups but the newest ones. With keep 0 it deletes no backup.
 func (j Job) tidy(ctx context.Context, keep int) {
 	if err := j.Store.tidy(ctx, keep, time.Now()); err != nil {
-		fmt.Fprintf(j.Out, "looked for old backups to delete: %v\n", err)
+		fmt.Fprintf(j.Out, "while deleting old backups: %v\n", err)
 	}
 }
 
@@ -137,7 +137,7 @@ func (j Job) copy(ctx context.Context, m *Manifest, i int, pod, master backup.Po
 		store.Trust(pod.Certificates)
 	}
 	source, err := dump.Open(ctx, resp.Options{
-		Addr: pod.Address, TLS: j.Settings.Encryption(pod.Address), Username: acl.Replication, Password: j.Settings.Login(acl.Replication),
+		Addr: pod.Address, TLS: j.Settings.TLSTo(pod.Address), Username: acl.Replication, Password: j.Settings.PasswordOf(acl.Replication),
 	}, pod.Version)
 	if err != nil {
 		return err

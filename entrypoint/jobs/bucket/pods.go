@@ -80,7 +80,7 @@ func (j Job) survey(ctx context.Context, record backup.Record) ([]shard, error) 
 		return nil, err
 	}
 	if len(hosts) == 0 {
-		hosts = []string{s.Master}
+		hosts = []string{s.Home}
 	}
 	answers, errs := make([]backup.Pod, len(hosts)), make([]error, len(hosts))
 	done := make(chan struct{})
@@ -129,7 +129,7 @@ func (j Job) ask(ctx context.Context, host peer.Host, record backup.Record) (pod
 	if len(host.Addresses) == 0 {
 		return pod, fmt.Errorf("%s has no address", host.Name)
 	}
-	client := peer.NewClient(peer.NewKey(j.Settings.ClusterID, j.Settings.Key.Texts), j.Settings.Peers.ControlPort)
+	client := peer.NewClient(peer.NewKey(j.Settings.ClusterID, j.Settings.Key.Values), j.Settings.Peers.ControlPort)
 	err = client.Ask(ctx, host.Addresses[0], backup.Note{Backup: &record}, &pod)
 	return pod, err
 }

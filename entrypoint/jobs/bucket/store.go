@@ -22,7 +22,7 @@ import (
 type Store struct {
 	Bucket *objects.Bucket
 	Folder string
-	// Passphrase encrypts new backups. Plain ones are refused then: whoever can write to the bucket could have
+	// Passphrase encrypts new backups. Plain ones are refused then: anybody who can write to the bucket could have
 	// replaced the release's own. "": backups are plain.
 	Passphrase string
 }

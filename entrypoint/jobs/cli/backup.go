@@ -21,7 +21,7 @@ const gcPercent = 20
 func runBackup(ctx context.Context, environ []string, stdout io.Writer) error {
 	s, err := settings.Read(environ)
 	if err != nil {
-		return fmt.Errorf("the settings are wrong: %w", err)
+		return fmt.Errorf("invalid settings: %w", err)
 	}
 	store, err := bucket.Open(s.Backup)
 	if err != nil {

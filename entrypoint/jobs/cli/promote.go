@@ -104,7 +104,7 @@ func thisPod(s settings.Settings) (client *peer.Client, host string, err error) 
 	if ip := net.ParseIP(host); host == "" || ip.IsUnspecified() {
 		host = "localhost"
 	}
-	return peer.NewClient(peer.NewKey(s.ClusterID, s.Key.Texts), number), host, nil
+	return peer.NewClient(peer.NewKey(s.ClusterID, s.Key.Values), number), host, nil
 }
 
 // alreadyPromoted prints the state of a release that follows no external master.

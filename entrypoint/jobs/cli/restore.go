@@ -47,9 +47,9 @@ func restore(ctx context.Context, args, environ []string, stdout io.Writer) erro
 }
 
 type download struct {
-	lines  *json.Encoder
-	loaded int64
-	said   time.Time // when the last line was printed
+	lines   *json.Encoder
+	loaded  int64
+	printed time.Time // when the last line was printed
 }
 
 // fetch downloads the snapshot of a shard. An empty name means the backup from the settings.
@@ -88,19 +88,19 @@ func (d *download) save(ctx context.Context, store bucket.Store, m bucket.Manife
 	}
 	err = store.Load(ctx, m, s, io.MultiWriter(file, d))
 	if err == nil {
-		err = file.Sync() // the server takes its data files for complete
+		err = file.Sync() // the server assumes that its data files are complete
 	}
 	return errors.Join(err, file.Close())
 }
 
-const sayEvery = 5 * time.Second
+const printEvery = 5 * time.Second
 
 // Write counts what is on disk, and prints it now and then.
 func (d *download) Write(p []byte) (int, error) {
 	d.loaded += int64(len(p))
-	if time.Since(d.said) < sayEvery {
+	if time.Since(d.printed) < printEvery {
 		return len(p), nil
 	}
-	d.said = time.Now()
+	d.printed = time.Now()
 	return len(p), d.lines.Encode(backup.Progress{Loaded: d.loaded})
 }

@@ -52,7 +52,7 @@ func runShrink(ctx context.Context, args []string, stdout io.Writer) error {
 	if err != nil {
 		return fmt.Errorf("read the release's key: %w", err)
 	}
-	key := peer.NewKey(*clusterID, settings.Fixed(text).Texts)
+	key := peer.NewKey(*clusterID, settings.Fixed(text).Values)
 	s := shrinking{hosts: strings.Split(*pods, ","), client: peer.NewClient(key, *port), stdout: stdout}
 	return s.run(ctx, shrink.Progress{Shards: *shards, Timeout: *patience})
 }
@@ -90,7 +90,7 @@ func (s shrinking) run(ctx context.Context, progress shrink.Progress) error {
 }
 
 // ask sends an order to all pods, and returns their states. The error names the pods that did not answer.
-func (s shrinking) ask(ctx context.Context, order cluster.Order) (states []cluster.State, problem error) {
+func (s shrinking) ask(ctx context.Context, order cluster.Order) (states []cluster.ShrinkStatus, problem error) {
 	ctx, cancel := context.WithTimeout(ctx, askFor)
 	defer cancel()
 	var addresses []string
@@ -104,7 +104,7 @@ func (s shrinking) ask(ctx context.Context, order cluster.Order) (states []clust
 	var all sync.WaitGroup
 	for _, ip := range addresses {
 		all.Go(func() {
-			var state cluster.State
+			var state cluster.ShrinkStatus
 			err := s.client.Ask(ctx, ip, cluster.Message{Shrink: &order}, &state)
 			mu.Lock()
 			defer mu.Unlock()

@@ -54,7 +54,7 @@ func verify(ctx context.Context, args []string, stdout io.Writer) error {
 		if err != nil {
 			return fmt.Errorf("read the release's key: %w", err)
 		}
-		c.password = settings.Settings{ClusterID: *clusterID, Key: settings.Fixed(text)}.Login(acl.Test)
+		c.password = settings.Settings{ClusterID: *clusterID, Key: settings.Fixed(text)}.PasswordOf(acl.Test)
 	}
 	if files.CA != "" {
 		var err error

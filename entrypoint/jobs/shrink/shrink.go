@@ -23,7 +23,7 @@ type Progress struct {
 
 // Update returns how many slots still have to move, given the states of all pods. It returns an error if there is no
 // progress.
-func (p *Progress) Update(now time.Duration, states []cluster.State) (left int, err error) {
+func (p *Progress) Update(now time.Duration, states []cluster.ShrinkStatus) (left int, err error) {
 	var shards []string
 	var nodes []cluster.Node
 	moving := false
@@ -53,9 +53,11 @@ func (p *Progress) Update(now time.Duration, states []cluster.State) (left int, 
 	return left, nil
 }
 
-func (p *Progress) stays(state cluster.State) bool { return state.Shard >= 0 && state.Shard < p.Shards }
+func (p *Progress) stays(state cluster.ShrinkStatus) bool {
+	return state.Shard >= 0 && state.Shard < p.Shards
+}
 
-func (p *Progress) obstacles(states []cluster.State) string {
+func (p *Progress) obstacles(states []cluster.ShrinkStatus) string {
 	var all []string
 	for _, state := range states {
 		if !p.stays(state) && state.Obstacle != "" {
@@ -67,7 +69,7 @@ func (p *Progress) obstacles(states []cluster.State) string {
 }
 
 // shortage returns an error if the keys of all shards do not fit into the memory of those that stay.
-func (p *Progress) shortage(states []cluster.State) error {
+func (p *Progress) shortage(states []cluster.ShrinkStatus) error {
 	var keys int64
 	for _, state := range states {
 		if state.Master {

@@ -11,11 +11,11 @@ import (
 )
 
 // states is a release with a master for each shard, which has these slots.
-func states(t *testing.T, parts ...string) (all []cluster.State) {
+func states(t *testing.T, parts ...string) (all []cluster.ShrinkStatus) {
 	for i, part := range parts {
 		n := cluster.Node{Pod: fmt.Sprintf("a-%d-0", i), Master: true}
 		require.NoError(t, n.Slots.UnmarshalText([]byte(part)))
-		all = append(all, cluster.State{Node: n, Shard: i, Memory: cluster.Memory{Used: 60 << 20, Keys: 50 << 20}})
+		all = append(all, cluster.ShrinkStatus{Node: n, Shard: i, Memory: cluster.Memory{Used: 60 << 20, Keys: 50 << 20}})
 	}
 	return all
 }
@@ -24,7 +24,7 @@ func TestShrink(t *testing.T) {
 	const patience = time.Minute
 	quarters := []string{"0-4095", "4096-8191", "8192-12287", "12288-16383"}
 	s := Progress{Shards: 3, Timeout: patience}
-	update := func(now time.Duration, left int, states []cluster.State) error {
+	update := func(now time.Duration, left int, states []cluster.ShrinkStatus) error {
 		t.Helper()
 		got, err := s.Update(now, states)
 		require.Equal(t, left, got)

@@ -112,7 +112,7 @@ func (p *pod) begin() {
 // settingsOf returns what the chart's values mean for a pod.
 func (w *world) settingsOf(p *pod) settings.Settings {
 	s := settings.Settings{
-		PodName: p.name, PodIP: p.ip, Role: settings.Replica, Master: names[0], GracePeriod: w.grace,
+		PodName: p.name, PodIP: p.ip, Role: settings.Replica, Home: names[0], GracePeriod: w.grace,
 		Server:      settings.Server{Port: port, RunDir: "run"},
 		Proxy:       settings.Proxy{Address: "any"},
 		Data:        settings.Data{Volume: w.volumes, ReplicaVolumes: w.volumes},

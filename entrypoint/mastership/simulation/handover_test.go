@@ -16,7 +16,7 @@ func (p *pod) handOver(address string, term mastership.Term) {
 		err := errClosed
 		if to != nil {
 			own, other := &session{t, p, p.server.gen}, &session{t, to, to.server.gen}
-			err = handover.Transfer(context.Background(), own, other, address, t, func() { p.watched.SetPausedUntil(p.clock() + handover.HeldFor) })
+			err = handover.Transfer(context.Background(), own, other, address, t, func() { p.watched.SetPausedUntil(p.clock() + handover.MaxPause) })
 		}
 		w.trace(p, "handover to %s ended: %v", address, err)
 		p.report(10*time.Microsecond, mastership.HandoverEnded{Term: term, Done: err == nil})

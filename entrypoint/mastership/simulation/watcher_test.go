@@ -29,7 +29,7 @@ type watched struct {
 func (p *pod) newServer(o controller.Options) *watched {
 	s := &watched{pod: p, answered: p.world.now}
 	s.Server = server.New(server.Options{
-		Settings: o.Settings, Log: o.Log, Dir: files{pod: p}, Shared: &unreplicated.State{}, Now: p.clock,
+		Settings: o.Settings, Log: o.Log, Dir: files{pod: p}, Shared: &unreplicated.Store{}, Now: p.clock,
 		Report: func(status *server.Status) { p.report(10*time.Microsecond, controller.Observed{Status: status}) },
 		Dial: func(context.Context, resp.Options) (server.Conn, error) {
 			if !p.server.runs {

@@ -11,10 +11,10 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func (s *State) all() []string { return slices.Sorted(slices.Values(s.ScriptsAfter(0))) }
+func (s *Store) all() []string { return slices.Sorted(slices.Values(s.ScriptsAfter(0))) }
 
 func TestExchange(t *testing.T) {
-	one, other := &State{}, &State{}
+	one, other := &Store{}, &Store{}
 	for n := range 300 {
 		text := fmt.Sprint(n, "\xff", strings.Repeat("x", n*100)) // scripts may have any bytes
 		if n%3 != 0 {
@@ -26,10 +26,10 @@ func TestExchange(t *testing.T) {
 	}
 	require.True(t, one.Set(Settings{"both": {Value: "old", At: 1}, "one": {Value: "1", At: 5}}))
 	require.True(t, other.Set(Settings{"both": {Value: "new", At: 2}}))
-	letters := 0
-	ask := func(l Message) (Message, error) {
-		letters++
-		answer, _ := other.Answer(send(t, l))
+	messages := 0
+	ask := func(m Message) (Message, error) {
+		messages++
+		answer, _ := other.Answer(send(t, m))
 		return send(t, answer), nil
 	}
 	changed, err := one.Exchange(ask)
@@ -39,16 +39,16 @@ func TestExchange(t *testing.T) {
 	require.Equal(t, one.all(), other.all())
 	require.Equal(t, Settings{"both": {Value: "new", At: 2}, "one": {Value: "1", At: 5}}, one.Settings())
 	require.Equal(t, one.Settings(), other.Settings())
-	letters = 0
+	messages = 0
 	changed, err = one.Exchange(ask)
 	require.NoError(t, err)
 	require.False(t, changed)
-	require.Equal(t, 1, letters)
+	require.Equal(t, 1, messages)
 }
 
 // send encodes and decodes a message, as between pods.
-func send(t *testing.T, l Message) (arrived Message) {
-	text, err := json.Marshal(l)
+func send(t *testing.T, m Message) (arrived Message) {
+	text, err := json.Marshal(m)
 	require.NoError(t, err)
 	require.Less(t, len(text), 256<<10)
 	require.NoError(t, json.Unmarshal(text, &arrived))
@@ -56,7 +56,7 @@ func send(t *testing.T, l Message) (arrived Message) {
 }
 
 func TestExchangeBreaksOff(t *testing.T) {
-	one := &State{}
+	one := &Store{}
 	one.AddScript("x")
 	_, err := one.Exchange(func(Message) (Message, error) { return Message{}, errors.ErrUnsupported })
 	require.ErrorIs(t, err, errors.ErrUnsupported)
@@ -64,31 +64,31 @@ func TestExchangeBreaksOff(t *testing.T) {
 
 // Pods that are full of different scripts leave it at that.
 func TestExchangeOfFullPods(t *testing.T) {
-	one, other := &State{}, &State{}
+	one, other := &Store{}, &Store{}
 	for n := range maxScripts {
 		one.AddScript(fmt.Sprint("one", n))
 		other.AddScript(fmt.Sprint("other", n))
 	}
 	require.True(t, one.Full())
-	letters := 0
-	_, err := one.Exchange(func(l Message) (Message, error) {
-		letters++
-		answer, _ := other.Answer(l)
+	messages := 0
+	_, err := one.Exchange(func(m Message) (Message, error) {
+		messages++
+		answer, _ := other.Answer(m)
 		return answer, nil
 	})
 	require.NoError(t, err)
-	require.Less(t, letters, 5)
+	require.Less(t, messages, 5)
 }
 
 func TestLimits(t *testing.T) {
-	s := &State{}
+	s := &Store{}
 	require.False(t, s.AddScript(strings.Repeat("x", maxScriptBytes+1)))
 	for n := range maxScripts {
 		require.True(t, s.AddScript(fmt.Sprint(n)))
 	}
 	require.False(t, s.AddScript("one more"))
 	require.False(t, s.AddScript("7"))
-	s = &State{}
+	s = &Store{}
 	for n := range maxBytes / maxScriptBytes {
 		require.True(t, s.AddScript(fmt.Sprintf("%*d", maxScriptBytes, n)))
 	}
@@ -97,7 +97,7 @@ func TestLimits(t *testing.T) {
 
 // Something new during an exchange reaches the other pod, too.
 func TestSyncGoesOn(t *testing.T) {
-	s, calls := &State{}, 0
+	s, calls := &Store{}, 0
 	var exchange func(string) error
 	exchange = func(pod string) error {
 		if calls++; calls < 3 {

@@ -10,31 +10,31 @@ import (
 	"github.com/helm-valkey/helm-valkey/entrypoint/resp"
 )
 
-// server is a connection that is reopened after an error. Only one goroutine may use it.
-type server struct {
+// connection is a connection to a server that is reopened after an error. Only one goroutine may use it.
+type connection struct {
 	options resp.Options
 	conn    *resp.Conn
 }
 
 // Close ends the connection.
-func (s *server) Close() {
-	if s.conn != nil {
-		s.conn.Close()
-		s.conn = nil
+func (c *connection) Close() {
+	if c.conn != nil {
+		c.conn.Close()
+		c.conn = nil
 	}
 }
 
-func (s *server) do(ctx context.Context, args ...string) (string, error) {
-	if s.conn == nil {
-		conn, err := resp.Dial(ctx, s.options)
+func (c *connection) do(ctx context.Context, args ...string) (string, error) {
+	if c.conn == nil {
+		conn, err := resp.Dial(ctx, c.options)
 		if err != nil {
 			return "", err
 		}
-		s.conn = conn
+		c.conn = conn
 	}
-	value, err := s.conn.Do(ctx, args...)
+	value, err := c.conn.Do(ctx, args...)
 	if err != nil && !isServerError(err) {
-		s.Close()
+		c.Close()
 	}
 	if err != nil {
 		return "", fmt.Errorf("%s: %w", strings.Join(args[:min(2, len(args))], " "), err)
@@ -46,8 +46,8 @@ func (s *server) do(ctx context.Context, args ...string) (string, error) {
 	return value.Str, nil
 }
 
-func (s *server) info(ctx context.Context) (info.Info, error) {
-	text, err := s.do(ctx, "INFO")
+func (c *connection) info(ctx context.Context) (info.Info, error) {
+	text, err := c.do(ctx, "INFO")
 	return info.Parse(text), err
 }
 

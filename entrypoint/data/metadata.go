@@ -11,8 +11,8 @@ import (
 	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
 )
 
-// State describes the data at the last poll of the server.
-type State struct {
+// Metadata describes the data at the last poll of the server.
+type Metadata struct {
 	Position
 	Process  uint64 `json:"process"`            // the server process that had it
 	Since    uint64 `json:"since"`              // the first process since which no data was lost
@@ -32,49 +32,49 @@ type State struct {
 // busy disk delays writes.
 const maxLag = 2
 
-// update updates the State from INFO. It returns false, and changes nothing, for a replica without a link to its master:
+// update updates the Metadata from INFO. It returns false, and changes nothing, for a replica without a link to its master:
 // its position is unknown.
-func (s *State) update(i info.Info, persistence string) bool {
+func (m *Metadata) update(i info.Info, persistence string) bool {
 	master := i["role"] == "master"
 	if i.Is("loading") || !master && (i["master_link_status"] != "up" || i.Is("master_sync_in_progress")) {
 		return false
 	}
 	offset := i.Int("master_repl_offset")
-	if i.Int("aof_buffer_length") > 0 && i["master_replid"] == s.Replid {
+	if i.Int("aof_buffer_length") > 0 && i["master_replid"] == m.Replid {
 		// The disk is busy, so the append-only file does not have these writes yet.
-		offset = s.Offset
+		offset = m.Offset
 	}
-	s.advance(i["master_replid"], offset, i["master_replid2"], i.Int("second_repl_offset")-1)
-	s.HasData = i.HasData()
-	s.Clean = false
+	m.advance(i["master_replid"], offset, i["master_replid2"], i.Int("second_repl_offset")-1)
+	m.HasData = i.HasData()
+	m.Clean = false
 	// A complete file stays complete during a rewrite.
 	rewriting := i.Is("aof_rewrite_in_progress") || i.Is("aof_rewrite_scheduled")
-	s.Complete = i.Is("aof_enabled") && i["aof_last_write_status"] == "ok" && (s.Complete || !rewriting)
+	m.Complete = i.Is("aof_enabled") && i["aof_last_write_status"] == "ok" && (m.Complete || !rewriting)
 	switch {
-	case s.Complete:
-		s.Files = settings.AOF
+	case m.Complete:
+		m.Files = settings.AOF
 	case !i.Is("aof_enabled") && persistence != settings.AOF:
-		s.Files = settings.RDB
+		m.Files = settings.RDB
 	}
-	s.Alone = master && !slices.ContainsFunc(i.Replicas(), func(r info.Replica) bool { return r.Lag <= maxLag })
-	s.updateWritten(i, master)
+	m.Alone = master && !slices.ContainsFunc(i.Replicas(), func(r info.Replica) bool { return r.Lag <= maxLag })
+	m.updateWritten(i, master)
 	return true
 }
 
-func (s *State) updateWritten(i info.Info, master bool) {
+func (m *Metadata) updateWritten(i info.Info, master bool) {
 	if !master {
-		s.Written, s.changes = 0, ""
+		m.Written, m.changes = 0, ""
 		return
 	}
-	if changes := i["rdb_changes_since_last_save"] + " " + i["rdb_last_save_time"]; changes != s.changes {
-		s.changes, s.Written = changes, s.Offset
+	if changes := i["rdb_changes_since_last_save"] + " " + i["rdb_last_save_time"]; changes != m.changes {
+		m.changes, m.Written = changes, m.Offset
 	}
 }
 
 // writtenPosition returns the position of the last write that this server accepted as master.
-func (s *State) writtenPosition() Position {
-	p := s.Position
-	p.Offset, p.HasData = s.Written, s.HasData && s.Written > 0
+func (m *Metadata) writtenPosition() Position {
+	p := m.Position
+	p.Offset, p.HasData = m.Written, m.HasData && m.Written > 0
 	return p
 }
 

@@ -21,8 +21,8 @@ const (
 	retryPause = 100 * time.Millisecond
 )
 
-// State holds the scripts and settings that a pod knows. It is safe for concurrent use.
-type State struct {
+// Store holds the scripts and settings that a pod knows. It is safe for concurrent use.
+type Store struct {
 	mu       sync.Mutex
 	scripts  []string // in the order in which they came
 	known    map[uint64]bool
@@ -61,7 +61,7 @@ func hash(text string) uint64 {
 }
 
 // AddScript keeps a script, and reports whether it is new.
-func (s *State) AddScript(text string) bool {
+func (s *Store) AddScript(text string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	id := hash(text)
@@ -79,21 +79,21 @@ func (s *State) AddScript(text string) bool {
 }
 
 // Full reports whether new scripts may not be kept.
-func (s *State) Full() bool {
+func (s *Store) Full() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return len(s.scripts) >= maxScripts || s.bytes+maxScriptBytes > maxBytes
 }
 
 // ScriptsAfter returns all scripts but the first n.
-func (s *State) ScriptsAfter(n int) []string {
+func (s *Store) ScriptsAfter(n int) []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.scripts[n:len(s.scripts):len(s.scripts)]
 }
 
 // Set keeps settings unless there are later ones, and reports whether any is new.
-func (s *State) Set(settings Settings) (changed bool) {
+func (s *Store) Set(settings Settings) (changed bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	now := maps.Clone(s.settings) // others may read the old one
@@ -114,7 +114,7 @@ func (s *State) Set(settings Settings) (changed bool) {
 
 // Sync calls exchange for a pod, and calls it again if something new arrived in the meantime. There is only one exchange with a
 // pod at a time.
-func (s *State) Sync(pod string, exchange func(pod string) error) {
+func (s *Store) Sync(pod string, exchange func(pod string) error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.syncing[pod] {
@@ -137,31 +137,31 @@ func (s *State) Sync(pod string, exchange func(pod string) error) {
 }
 
 // Settings returns the settings. They are never changed.
-func (s *State) Settings() Settings {
+func (s *Store) Settings() Settings {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.settings
 }
 
 // message returns a message for a pod that knows some scripts, with some of those that it lacks.
-func (s *State) message(known []uint64) Message {
+func (s *Store) message(known []uint64) Message {
 	has := make(map[uint64]bool, len(known))
 	for _, id := range known {
 		has[id] = true
 	}
-	l, size := Message{Settings: s.Settings()}, 0
+	m, size := Message{Settings: s.Settings()}, 0
 	for _, text := range s.ScriptsAfter(0) {
 		id := hash(text)
-		l.Known = append(l.Known, id)
+		m.Known = append(m.Known, id)
 		if !has[id] && size+len(text) <= maxScriptBytes {
-			l.Scripts = append(l.Scripts, []byte(text))
+			m.Scripts = append(m.Scripts, []byte(text))
 			size += len(text)
 		}
 	}
-	return l
+	return m
 }
 
-func (s *State) merge(m Message) (changed bool) {
+func (s *Store) merge(m Message) (changed bool) {
 	changed = s.Set(m.Settings)
 	for _, text := range m.Scripts {
 		changed = s.AddScript(string(text)) || changed
@@ -170,23 +170,23 @@ func (s *State) merge(m Message) (changed bool) {
 }
 
 // Answer merges a message, and returns the answer and whether anything was new.
-func (s *State) Answer(m Message) (answer Message, changed bool) {
+func (s *Store) Answer(m Message) (answer Message, changed bool) {
 	changed = s.merge(m)
 	return s.message(m.Known), changed
 }
 
 // Exchange synchronizes this pod with another, and reports whether anything was new here.
-func (s *State) Exchange(ask func(Message) (Message, error)) (changed bool, err error) {
-	l := Message{Known: s.message(nil).Known, Settings: s.Settings()}
+func (s *Store) Exchange(ask func(Message) (Message, error)) (changed bool, err error) {
+	m := Message{Known: s.message(nil).Known, Settings: s.Settings()}
 	has := -1 // how many scripts the other pod has
 	for range maxMessages {
-		answer, err := ask(l)
+		answer, err := ask(m)
 		if err != nil {
 			return changed, err
 		}
 		merged := s.merge(answer)
 		changed = changed || merged
-		if l = s.message(answer.Known); !merged && (len(l.Scripts) == 0 || len(answer.Known) == has) {
+		if m = s.message(answer.Known); !merged && (len(m.Scripts) == 0 || len(answer.Known) == has) {
 			break // a pod that is full accepts no more
 		}
 		has = len(answer.Known)
