@@ -45,6 +45,7 @@ func open(t *testing.T, persistence string) *Dir {
 	d, err := Open(t.TempDir(), persistence, 7)
 	require.NoError(t, err)
 	d.bootID, d.start = "this boot", Start{Process: 7, Since: 5}
+	d.timeout = time.Minute // a busy machine is no disk that stalls
 	return d
 }
 
@@ -272,8 +273,9 @@ func TestAdoptOnADiskThatStalls(t *testing.T) {
 }
 
 // A disk that stalls does not block the caller of Update.
-func TestNoteOnADiskThatStalls(t *testing.T) {
+func TestUpdateOnADiskThatStalls(t *testing.T) {
 	d := open(t, settings.RDB)
+	d.timeout = saveTimeout
 	stalled := d.file(MetadataFile)
 	require.NoError(t, syscall.Mkfifo(stalled, 0o600)) // opened for writing, it waits for a reader
 	for _, offset := range []string{"1", "2"} {

@@ -30,7 +30,8 @@ type Dir struct {
 	path        string
 	persistence string // as the settings ask for it
 	bootID      string
-	process     uint64 // number of the last server process
+	timeout     time.Duration // see saveTimeout
+	process     uint64        // number of the last server process
 	meta        Metadata
 	saved       Metadata
 	pair        Pair       // the Metadata on disk; a Pair can be saved even if the disk is full
@@ -42,7 +43,7 @@ type Dir struct {
 // Open reads the Metadata of a directory. After an error the Dir works without it: such data never counts as complete. Process
 // is the highest number of a server process in the pod's other records.
 func Open(path, persistence string, process uint64) (*Dir, error) {
-	d := &Dir{path: path, persistence: persistence, bootID: bootID()}
+	d := &Dir{path: path, persistence: persistence, bootID: bootID(), timeout: saveTimeout}
 	d.pair.Path = d.file(MetadataFile)
 	if file, err := os.Stat(d.pair.Path); err == nil {
 		d.Last = file.ModTime().Unix()
@@ -182,7 +183,7 @@ func (d *Dir) save(durability Durability) error {
 			d.saved = state
 		}
 		return err
-	case <-time.After(saveTimeout):
+	case <-time.After(d.timeout):
 		return errDiskStalls
 	}
 }
