@@ -51,11 +51,11 @@ func (p *Pages) Serve(conn io.ReadWriter) {
 	default:
 		r = p.get(path)
 	}
-	text := fmt.Appendf(nil, "HTTP/1.1 %s\r\nContent-Type: %s\r\nContent-Length: %d\r\nAllow: GET, HEAD\r\nConnection: close\r\n\r\n", r.status, r.contentType, len(r.body))
+	// A client that has gone can't be told of an error.
+	_, _ = fmt.Fprintf(conn, "HTTP/1.1 %s\r\nContent-Type: %s\r\nContent-Length: %d\r\nAllow: GET, HEAD\r\nConnection: close\r\n\r\n", r.status, r.contentType, len(r.body))
 	if method != "HEAD" {
-		text = append(text, r.body...)
+		_, _ = conn.Write(r.body)
 	}
-	_, _ = conn.Write(text) // a client that has gone can't be told
 }
 
 var errMalformed = errors.New("malformed HTTP")
@@ -63,7 +63,7 @@ var errMalformed = errors.New("malformed HTTP")
 // readRequest reads a request up to the end of its headers. None of them matters, but closing a connection with unread data
 // would reset it, and the client could lose the response.
 func readRequest(conn io.Reader) (method, path string, err error) {
-	r := bufio.NewReader(io.LimitReader(conn, maxRequest))
+	r := bufio.NewReaderSize(io.LimitReader(conn, maxRequest), 512)
 	line, err := r.ReadString('\n')
 	words := strings.Fields(line)
 	if len(words) != 3 || !strings.HasPrefix(words[2], "HTTP/1.") {
