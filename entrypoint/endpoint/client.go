@@ -15,7 +15,7 @@ import (
 )
 
 const (
-	// chunk is how many bytes are read at once.
+	// chunk is how many bytes one read has room for, at least.
 	chunk = 64 << 10
 	// maxWhole is the size up to which a command is kept until it is answered. Longer ones
 	// pass through as they arrive.
@@ -161,7 +161,7 @@ func (c *client) receive(l *loop) {
 		buffer = slices.Grow(c.in, chunk)[:len(c.in)+chunk]
 	}
 	kept := copy(buffer, c.in)
-	size := chunk
+	size := len(buffer) - kept
 	if c.pending != nil {
 		size = loginChunk
 	}
@@ -222,7 +222,7 @@ func (c *client) mayPipeline() bool {
 
 // send sends to the client what the socket takes, and keeps the rest.
 func (c *client) send(l *loop, b []byte) {
-	if c.closed {
+	if c.closed || len(b) == 0 {
 		return
 	}
 	if len(c.out) == 0 && l.dismissed(c) && len(b) <= maxParting {

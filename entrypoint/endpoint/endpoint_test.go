@@ -3,8 +3,11 @@ package endpoint_test
 import (
 	"fmt"
 	"io"
+	"math/rand/v2"
+	"strconv"
 	"strings"
 	"sync/atomic"
+	"syscall"
 	"testing"
 	"time"
 
@@ -12,6 +15,7 @@ import (
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/endpoint"
 	"github.com/helm-valkey/helm-valkey/entrypoint/engine/enginetest"
+	"github.com/helm-valkey/helm-valkey/entrypoint/resp"
 )
 
 func TestEveryEngine(t *testing.T) {
@@ -147,6 +151,58 @@ func TestBigValues(t *testing.T) {
 	u.says("v", "GET", "small")
 	grown := heap() - before - size
 	require.Less(t, grown, int64(8<<20)+2*size, "the test's own copies aside")
+}
+
+// Commands are kept or streamed, depending on their size and on how they arrive. The server gets the same bytes either way.
+func TestValuesOfAllSizes(t *testing.T) {
+	t.Parallel()
+	u := front(t, start(t), endpoint.Options{}).dial()
+	random := rand.New(rand.NewPCG(2, 9))
+	for range 40 {
+		var pipeline []byte
+		values := make([]string, 1+random.IntN(4))
+		for i := range values {
+			value := make([]byte, []int{100, 32 << 10, 64 << 10, 96 << 10, 1 << 20}[random.IntN(5)]-random.IntN(64))
+			for at := range value {
+				value[at] = byte(random.Uint32())
+			}
+			values[i] = string(value)
+			pipeline = resp.Append(pipeline, "SET", strconv.Itoa(i), values[i])
+		}
+		cut := random.IntN(len(pipeline))
+		u.raw(string(pipeline[:cut]))
+		u.raw(string(pipeline[cut:]))
+		for range values {
+			require.Equal(t, "OK", text(u.read()))
+		}
+		for i, value := range values {
+			require.True(t, value == u.do("GET", strconv.Itoa(i)).Str, "a value of %d bytes", len(value))
+		}
+	}
+}
+
+// Clients that fill the shared upstream with large commands get their own.
+func TestLargeCommandsLeaveTheSharedUpstream(t *testing.T) {
+	t.Parallel()
+	s := start(t)
+	e := front(t, s, endpoint.Options{MaxPending: 128 << 10})
+	freeze(t, s.command.Process)
+	users := make([]*user, 8)
+	for i := range users {
+		users[i] = e.dial()
+		users[i].send("SET", "k", strings.Repeat("x", 30<<10))
+	}
+	eventually(t, "four commands fit, and four wait", func() error {
+		if stats := e.Stats(); stats.Waiting+stats.Upstreams < 1+4 {
+			return fmt.Errorf("%+v", stats)
+		}
+		return nil
+	})
+	require.NoError(t, s.command.Process.Signal(syscall.SIGCONT))
+	for _, u := range users {
+		require.Equal(t, "OK", text(u.read()))
+	}
+	require.Equal(t, 1+4, e.Stats().Upstreams)
 }
 
 func TestSlowReaderKeepsNobodyWaiting(t *testing.T) {

@@ -79,6 +79,12 @@ func (s *stream) unsent() []byte { return s.bytes[s.sent-s.base:] }
 
 func (s *stream) slice(start, end uint64) []byte { return s.bytes[start-s.base : end-s.base] }
 
+// skip counts bytes that were sent without being kept. The stream has to be empty.
+func (s *stream) skip(n int) {
+	s.base += uint64(n)
+	s.sent = s.base
+}
+
 // trim drops what is before an offset.
 func (s *stream) trim(offset uint64) {
 	drop := int(offset - s.base)

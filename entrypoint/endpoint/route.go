@@ -24,13 +24,13 @@ func (c *client) routeAll(l *loop, data []byte) []byte {
 			c.finish("-ERR Protocol error: " + err.Error() + "\r\n")
 			return nil
 		}
-		if !done {
-			if c.pending != nil && c.request.MinSize() > loginSize {
-				return c.refuseLong(l, data)
-			}
-			if c.request.MinSize() > c.longest(l) && c.beginLong(l, data) {
-				return nil
-			}
+		if !done && c.pending != nil && c.request.MinSize() > loginSize {
+			return c.refuseLong(l, data)
+		}
+		if c.isLong(l, done) && c.beginLong(l, data) {
+			continue
+		}
+		if !done || c.stuck {
 			return data
 		}
 		if !c.request.Empty && !c.route(l, data[:c.request.Size]) {
@@ -42,12 +42,14 @@ func (c *client) routeAll(l *loop, data []byte) []byte {
 	return data
 }
 
-// longest returns how long a command may be to be kept: a script has to be seen as a whole.
-func (c *client) longest(l *loop) int64 {
-	if command.LeavesOf(&c.request) == command.Script {
-		return int64(l.options.MaxPending)
+// isLong reports whether the next command is streamed instead of kept.
+func (c *client) isLong(l *loop, complete bool) bool {
+	size := c.request.MinSize()
+	if size <= maxWhole || (complete && size <= chunk) {
+		return false
 	}
-	return maxWhole
+	// The next master needs the whole text of a script.
+	return command.LeavesOf(&c.request) != command.Script || (!complete && size > int64(l.options.MaxPending))
 }
 
 // next makes room for the next command.
@@ -207,6 +209,8 @@ func (c *client) destination(l *loop, i command.Intent, size int) *upstream {
 		u.reserve(l)
 	}
 	if u.load() > 0 && u.load()+size > l.room(u) {
+		// A few large commands fill a shared upstream, and each one that waits costs an allocation and a copy.
+		c.session.Own = c.session.Own || size > largeCapacity
 		u.full = true
 		c.block(l)
 		return nil
@@ -250,8 +254,8 @@ func (c *client) attach(l *loop) {
 	c.own = u
 }
 
-// beginLong sends on the beginning of a command that is too long to be kept. It reports false if
-// the command has to wait.
+// beginLong prepares to stream a command that is too long to be kept, from its first byte. It reports false if
+// the command has to wait, or has to be seen as a whole.
 func (c *client) beginLong(l *loop, data []byte) bool {
 	// It cannot be repeated, so the commands before it must not need that either.
 	if c.busy() {
@@ -273,18 +277,16 @@ func (c *client) beginLong(l *loop, data []byte) bool {
 	if u == nil {
 		return false
 	}
-	u.out.bytes = append(u.out.bytes, data...)
-	if i.Opaque {
-		c.sent(l, u, i)
-		c.session.Listening = false // the rest of the command can't be parsed
-		return true
+	if !i.Opaque {
+		o := c.op(i)
+		o.start = u.out.end()
+		u.ops.push(o)
+		c.inflight++
+		u.writing, c.streaming = true, true
 	}
-	o := c.op(i)
-	o.start = u.out.end() - uint64(len(data))
-	u.ops.push(o)
-	c.inflight++
-	u.writing, c.streaming = true, true
 	c.sent(l, u, i)
+	c.session.Listening = false // a command that is streamed can't be parsed
+	c.next()
 	return true
 }
 
@@ -315,7 +317,7 @@ func (c *client) stream(l *loop, data []byte) ([]byte, bool) {
 			return data[n:], !c.closed
 		}
 	}
-	u.out.bytes = append(u.out.bytes, data[:n]...)
+	u.writeThrough(data[:n])
 	u.flush(l)
 	return nil, true
 }
@@ -336,7 +338,7 @@ func (c *client) streamed(l *loop, u *upstream, n int, data []byte) {
 		c.closeBroken(l)
 		return
 	}
-	u.out.bytes = append(u.out.bytes, data[:n]...)
+	u.writeThrough(data[:n])
 	if c.streaming {
 		c.streaming, u.writing = false, false
 		u.ops.at(u.ops.count - 1).end = u.out.end()

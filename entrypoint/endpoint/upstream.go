@@ -267,9 +267,25 @@ func (u *upstream) push(command []byte, o op) {
 // load is how many bytes are kept: commands that are not sent or not answered.
 func (u *upstream) load() int { return len(u.out.bytes) + u.ops.count*opSize }
 
+// writable reports whether anything may be sent now.
+func (u *upstream) writable() bool {
+	return (u.state == upstreamLogin || u.state == upstreamReady) && u.failed == nil && !u.branch.lapsed && u.branch.abandoning.Load() == 0
+}
+
+// writeThrough sends bytes that are never sent again. It copies only those that the socket does not take at once.
+func (u *upstream) writeThrough(b []byte) {
+	if len(u.out.bytes) == 0 && u.writable() {
+		if n, errno := u.write(b); errno == 0 { // flush handles errors
+			u.out.skip(n)
+			b = b[n:]
+		}
+	}
+	u.out.bytes = append(u.out.bytes, b...)
+}
+
 // flush sends what the socket takes.
 func (u *upstream) flush(l *loop) {
-	if (u.state != upstreamLogin && u.state != upstreamReady) || u.failed != nil || u.branch.lapsed || u.branch.abandoning.Load() > 0 {
+	if !u.writable() {
 		return
 	}
 	for {
