@@ -417,6 +417,19 @@ func TestSubscribeInRESP3(t *testing.T) {
 	u.says("10", "GET", "n")
 }
 
+func TestSubscriberGoesBackToRESP2(t *testing.T) {
+	e := front(t, start(t), endpoint.Options{})
+	u, other := e.dial(), e.dial()
+	u.do("HELLO", "3")
+	u.says("subscribe a 1", "SUBSCRIBE", "a")
+	u.says("(null)", "GET", "k")
+	require.Contains(t, text(u.do("HELLO", "2")), "proto 2")
+	other.says("1", "PUBLISH", "a", "hello")
+	require.Equal(t, "message a hello", text(u.read()))
+	u.says("unsubscribe a 0", "UNSUBSCRIBE", "a")
+	u.says("(null)", "GET", "k")
+}
+
 // Some connection pools reuse a connection after its subscriptions have ended.
 func TestFormerSubscriber(t *testing.T) {
 	for _, engine := range enginetest.Engines(t) {

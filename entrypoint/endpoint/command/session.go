@@ -167,6 +167,10 @@ func (s *Session) Classify(t Table, r *wire.Request) Intent {
 	}
 	about, listed := t[string(r.Name())]
 	i := classify(t, about, listed, r)
+	if i.Note == noteHello && string(r.Subcommand()) == "2" && s.Subscriptions.any() {
+		// In RESP2 a message looks like a reply, so the connection is a subscriber again.
+		i = Intent{Own: true, keep: true, Opaque: true, listen: true}
+	}
 	i.About = about
 	if !s.Multi {
 		return i

@@ -72,6 +72,9 @@ func (s *Subscriptions) Update(message []byte) {
 // None reports whether there are no subscriptions.
 func (s *Subscriptions) None() bool { return len(s.channels) == 0 }
 
+// any reports whether there may be a subscription, also one that can't be repeated elsewhere.
+func (s *Subscriptions) any() bool { return s.fixed || !s.None() }
+
 // Commands returns the commands that subscribe another connection to the same.
 func (s *Subscriptions) Commands() (commands [][]byte) {
 	for one := range s.channels {
