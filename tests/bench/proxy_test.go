@@ -96,6 +96,7 @@ func besideHAProxy(t *testing.T, certificate string) {
 	for _, port := range ports[1:] {
 		listens(t, port)
 	}
+	// Larger values get fewer keys. Otherwise the server spends most of its time on getting memory from the kernel.
 	for _, kind := range []struct {
 		what  string
 		count int
@@ -104,22 +105,27 @@ func besideHAProxy(t *testing.T, certificate string) {
 		{"pipeline 1", 60_000, []string{"-P", "1"}},
 		{"pipeline 16", 400_000, []string{"-P", "16"}},
 		{"1 KB", 60_000, []string{"-d", "1024"}},
-		{"64 KB", 10_000, []string{"-d", "65536"}},
-		{"1 MB", 1_000, []string{"-d", "1048576"}},
+		{"40 KB", 10_000, []string{"-d", "40960", "-r", "1000"}},
+		{"64 KB", 10_000, []string{"-d", "65536", "-r", "1000"}},
+		{"1 MB", 1_000, []string{"-d", "1048576", "-r", "100"}},
 		{"a new connection for each command", 2_000, []string{"-k", "0"}},
 	} {
-		measured := map[string][]run{}
-		for range proxyRounds {
-			for _, port := range ports {
-				for test, r := range load(t, port, kind.count, slices.Concat(kind.args, client)...) {
-					measured[test+port] = append(measured[test+port], r)
+		t.Run(kind.what, func(t *testing.T) {
+			args := slices.Concat(kind.args, client)
+			load(t, direct, kind.count, args...) // the first round must not be the one that creates the keys
+			measured := map[string][]run{}
+			for range proxyRounds {
+				for _, port := range ports {
+					for test, r := range load(t, port, kind.count, args...) {
+						measured[test+port] = append(measured[test+port], r)
+					}
 				}
 			}
-		}
-		for _, test := range []string{"SET", "GET"} {
-			compare(fmt.Sprintf("%s%s, 50 clients, %s", what, test, kind.what),
-				measured[test+direct], measured[test+haproxyPort], measured[test+nutPort], measured[test+oursPort])
-		}
+			for _, test := range []string{"SET", "GET"} {
+				compare(fmt.Sprintf("%s%s, 50 clients, %s", what, test, kind.what),
+					measured[test+direct], measured[test+haproxyPort], measured[test+nutPort], measured[test+oursPort])
+			}
+		})
 	}
 }
 

@@ -82,37 +82,39 @@ func TestShardsThroughput(t *testing.T) {
 	const password = "secret"
 	r := release.Run(t, release.Options{Shards: 3, Password: password})
 	for pipeline, count := range map[string]string{"1": "30000", "16": "200000"} {
-		measured := map[string][]run{}
-		for range proxyRounds {
-			for name, args := range map[string][]string{"endpoint": {"-p", release.ProxyPort}, "cluster": {"-p", release.Port, "--cluster"}} {
-				all := make([]map[string]run, len(r.Masters))
-				var done sync.WaitGroup
-				for i, p := range r.Masters {
-					done.Go(func() {
-						assert.NoError(t, r.AsClient(func() error {
-							all[i] = generate(t, append(args, "-h", p.IP, "-a", password, "-c", "18", "-P", pipeline, "-n", count, "-t", "set,get")...)
-							return nil
-						}))
-					})
-				}
-				done.Wait()
-				for _, test := range []string{"SET", "GET"} {
-					var sum run
-					for _, runs := range all {
-						sum.rate += runs[test].rate
+		t.Run("pipeline "+pipeline, func(t *testing.T) {
+			measured := map[string][]run{}
+			for range proxyRounds {
+				for name, args := range map[string][]string{"endpoint": {"-p", release.ProxyPort}, "cluster": {"-p", release.Port, "--cluster"}} {
+					all := make([]map[string]run, len(r.Masters))
+					var done sync.WaitGroup
+					for i, p := range r.Masters {
+						done.Go(func() {
+							assert.NoError(t, r.AsClient(func() error {
+								all[i] = generate(t, append(args, "-h", p.IP, "-a", password, "-c", "18", "-P", pipeline, "-n", count, "-t", "set,get")...)
+								return nil
+							}))
+						})
 					}
-					measured[test+name] = append(measured[test+name], sum)
+					done.Wait()
+					for _, test := range []string{"SET", "GET"} {
+						var sum run
+						for _, runs := range all {
+							sum.rate += runs[test].rate
+						}
+						measured[test+name] = append(measured[test+name], sum)
+					}
 				}
 			}
-		}
-		rate := func(r run) float64 { return r.rate }
-		for _, test := range []string{"SET", "GET"} {
-			what := fmt.Sprintf("%s, 54 clients, pipeline %s: ", test, pipeline)
-			record(
-				Figure{Topic: "3 shards", What: what + "through the endpoints", Value: middle(measured[test+"endpoint"], rate), Unit: "1/s", Runs: proxyRounds},
-				Figure{Topic: "3 shards", What: what + "endpoints / clients of the cluster", Value: ratio(measured[test+"endpoint"], measured[test+"cluster"], rate), Unit: "x", Goal: ">= 0.7", Runs: proxyRounds},
-			)
-		}
+			rate := func(r run) float64 { return r.rate }
+			for _, test := range []string{"SET", "GET"} {
+				what := fmt.Sprintf("%s, 54 clients, pipeline %s: ", test, pipeline)
+				record(
+					Figure{Topic: "3 shards", What: what + "through the endpoints", Value: middle(measured[test+"endpoint"], rate), Unit: "1/s", Runs: proxyRounds},
+					Figure{Topic: "3 shards", What: what + "endpoints / clients of the cluster", Value: ratio(measured[test+"endpoint"], measured[test+"cluster"], rate), Unit: "x", Goal: ">= 0.7", Runs: proxyRounds},
+				)
+			}
+		})
 	}
 }
 
