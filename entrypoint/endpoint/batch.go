@@ -10,7 +10,7 @@ import (
 	"github.com/helm-valkey/helm-valkey/entrypoint/resp"
 )
 
-// batch are commands of one client that run at several masters at the same time: a pipeline, or the
+// batch is a group of commands of one client that run at several masters at the same time: a pipeline, or the
 // parts of one command. It puts the replies into the order of the commands.
 //
 // Commands for the same slot keep their order, because they are at the same master: none is added
@@ -36,10 +36,10 @@ type batch struct {
 
 type part struct {
 	state   partState
-	moved   bool    // another server has refused it
-	once    *branch // runs it, though the slot is still another's
-	slot    int     // -1: any
-	command []byte  // nil: the upstream has it
+	moved   bool     // another server has refused it
+	once    *backend // runs it, though the slot is still another's
+	slot    int      // -1: any
+	command []byte   // nil: the upstream has it
 	reply   []byte
 }
 
@@ -159,7 +159,7 @@ func (c *client) sendParts(l *loop) bool {
 	b.refusers, b.alone = nil, false
 	c.moves = l.moves
 	defer func() {
-		c.carried = nil
+		c.asking = nil
 		c.next()
 		b.next = b.first + len(b.parts)
 	}()
@@ -171,7 +171,7 @@ func (c *client) sendParts(l *loop) bool {
 		if p.state != partWaits {
 			continue
 		}
-		to := c.branch
+		to := c.backend
 		if p.slot >= 0 {
 			to = l.owner(p.slot)
 		}
@@ -187,7 +187,7 @@ func (c *client) sendParts(l *loop) bool {
 		_, _, _ = c.request.Scan(p.command)
 		i := c.session.Classify(l.table, &c.request)
 		b.alone = b.alone || !i.Plain() || (c.busy() && !c.parallel(l, i))
-		if to != c.branch && c.busy() && b.alone {
+		if to != c.backend && c.busy() && b.alone {
 			continue // until what is under way is answered
 		}
 		b.next = b.first + at
@@ -196,7 +196,7 @@ func (c *client) sendParts(l *loop) bool {
 			return false
 		}
 		if p.once != nil {
-			c.carried = resp.Append(nil, "ASKING")
+			c.asking = resp.Append(nil, "ASKING")
 		}
 		c.setMaster(to)
 		if !c.forward(l, p.command, i) {
@@ -222,7 +222,7 @@ func (b *batch) receive(n int, reply []byte) {
 	p.reply = b.room[from:len(b.room):len(b.room)]
 }
 
-// message gets a message that nobody asked for. It stays behind all replies that came before it.
+// message adds a message that is not a reply. It stays behind all replies that came before it.
 func (b *batch) message(text []byte) { b.receive(b.first+len(b.parts)-1, text) }
 
 // early reports whether replies from an upstream have to wait until there is room for them. Before a
@@ -316,7 +316,7 @@ func (c *client) repeat(l *loop, u *upstream, o *op, command []byte, to redirect
 	c.blocked.again = c.blocked.again || o.traits.Blocks()
 	if c.batch != nil {
 		c.batch.repeat(l, u, o, command, to)
-		l.again(c)
+		l.schedule(c)
 	} else {
 		c.replay = append(c.replay, command...)
 	}
@@ -354,7 +354,7 @@ func (c *client) outcomeUnknown(l *loop, o *op, why error) {
 	}
 	c.batch.part(o.part).state, c.batch.lost = partLost, why
 	c.inflight--
-	l.again(c)
+	l.schedule(c)
 }
 
 // outOfOrder reports whether a server answers a command of the client after it has refused one before it.

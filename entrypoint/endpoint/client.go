@@ -32,35 +32,35 @@ type client struct {
 	pending *list.Element // its place among the clients that have to log in; nil: it has, or need not
 	session command.Session
 	request wire.Request
-	in      []byte // read, and not yet sent on, from the beginning of a command
-	room    int    // the size of the array behind a long in, which may begin with commands that were sent on
+	in      []byte // read, and not yet forwarded, from the beginning of a command
+	room    int    // the size of the array behind a long in, which may begin with commands that were forwarded
 	out     []byte // replies that the socket did not take yet
 	held    held
-	weight  int // bytes that are kept for it
+	used    int // bytes that are kept for it
 
 	masterLink              // at the master to which its commands go
 	others     []masterLink // at other servers, idle
 	reading    reading      // decides which server answers reads
 	pool       *pool        // upstreams that it may share; nil: none
 	up         *upstream    // where its last command was sent
-	moves      int          // the loop's when all its commands under way were sent
+	moves      int          // loop.moves at the time when its commands under way were sent
 	inflight   int          // commands under way
 	batch      *batch       // under way; nil: none
-	carried    []byte       // ASKING, to be sent before the next command
+	asking     []byte       // ASKING, to be sent before the next command
 
 	retry
 	transaction    transaction
-	keyless        bool    // the open transaction has no key yet: with shards, it can go on at any master
-	home           *branch // where a transaction that is sent again begins; nil: anywhere
+	keyless        bool     // the open transaction has no key yet: with shards, it can go on at any master
+	restartAt      *backend // where a transaction that is sent again begins; nil: anywhere
 	subscriberMove subscriberMove
 
-	queued    bool      // is in the loop's list next
-	stuck     bool      // cannot go on before something happens
-	parting   time.Time // since when its replies are held back, because it is to leave
-	since     time.Time // when its next command began to wait for a master, leave was called, or its handshake began
-	streaming bool      // a command too long to be kept is passing through
-	unread    bool      // there may be more to read
-	hangup    bool      // the client sends no more than what is there to be read
+	queued       bool      // is in the loop's list next
+	stuck        bool      // cannot proceed until it is scheduled again
+	delayedSince time.Time // since when its replies are held back, because it is to leave
+	since        time.Time // when its next command began to wait for a master, leave was called, or its handshake began
+	streaming    bool      // a command too long to be kept is passing through
+	unread       bool      // there may be more to read
+	hangup       bool      // the client sends no more than what is there to be read
 	closing
 }
 
@@ -108,7 +108,7 @@ func (c *client) event(l *loop, events uint32) {
 	c.advance(l)
 }
 
-// advance takes the client as far as it gets.
+// advance reads and forwards the client's commands until it has to wait.
 func (c *client) advance(l *loop) {
 	if c.stuck {
 		c.stuck = false
@@ -116,16 +116,16 @@ func (c *client) advance(l *loop) {
 	}
 	for round := 0; ((c.proceed(l) && len(c.out) == 0) || c.mayPipeline()) && c.unread; round++ {
 		if round == fairRounds {
-			l.again(c)
+			l.schedule(c)
 			break
 		}
 		c.receive(l)
 	}
 	c.settle(l)
-	c.weigh(l)
+	c.account(l)
 }
 
-// proceed sends on what has been read, and reports whether there is room for more.
+// proceed forwards what has been read, and reports whether there is room for more.
 func (c *client) proceed(l *loop) bool {
 	if c.closed || c.leaving {
 		return !c.closed
@@ -196,7 +196,7 @@ func (c *client) receive(l *loop) {
 	c.keep(data)
 }
 
-// keep keeps what was read and not sent on.
+// keep buffers what was read and not forwarded.
 func (c *client) keep(data []byte) {
 	switch {
 	case len(data) == 0 || c.closed:
@@ -225,8 +225,8 @@ func (c *client) send(l *loop, b []byte) {
 	if c.closed || len(b) == 0 {
 		return
 	}
-	if len(c.out) == 0 && l.dismissed(c) && len(b) <= maxParting {
-		c.parting = l.now
+	if len(c.out) == 0 && l.dismissed(c) && len(b) <= maxDelayed {
+		c.delayedSince = l.now
 	} else if len(c.out) == 0 {
 		n, errno := c.write(b)
 		if errno != 0 && errno != syscall.EAGAIN {
@@ -237,16 +237,16 @@ func (c *client) send(l *loop, b []byte) {
 	}
 	if len(b) > 0 {
 		c.out = append(c.out, b...)
-		c.weigh(l)
+		c.account(l)
 		if c.unread {
-			l.again(c)
+			l.schedule(c)
 		}
 	}
 }
 
 // drainOut sends what was kept.
 func (c *client) drainOut(l *loop) {
-	c.parting = time.Time{}
+	c.delayedSince = time.Time{}
 	n, errno := c.write(c.out)
 	if errno == syscall.EAGAIN {
 		return
@@ -259,7 +259,7 @@ func (c *client) drainOut(l *loop) {
 	if len(c.out) == 0 {
 		c.out = nil
 		c.resumeUpstreams(l)
-		l.again(c)
+		l.schedule(c)
 	}
 }
 
@@ -268,7 +268,7 @@ func (c *client) settle(l *loop) {
 	if c.closed || c.busy() || len(c.replay) > 0 || c.batch != nil {
 		return
 	}
-	if c.own != nil && c.own.past {
+	if c.own != nil && c.own.retired {
 		c.moved(l, c.own)
 		if c.closed {
 			return
@@ -321,12 +321,12 @@ func (c *client) close(l *loop) {
 		next.close(l)
 	}
 	c.leaveOthers(l)
-	c.in, c.out, c.replay, c.carried, c.held, c.transaction = nil, nil, nil, nil, held{}, transaction{}
+	c.in, c.out, c.replay, c.asking, c.held, c.transaction = nil, nil, nil, nil, held{}, transaction{}
 	c.own, c.up, c.wrote, c.others, c.batch = nil, nil, nil, nil, nil
 	c.session.Subscriptions, c.subscriberMove = command.Subscriptions{}, subscriberMove{}
 	c.join(l)
 	c.endLogin(l)
-	c.weigh(l)
+	c.account(l)
 }
 
 // busy reports whether the client waits for replies.
@@ -335,7 +335,7 @@ func (c *client) busy() bool { return c.inflight > 0 || len(c.held.bytes) > 0 }
 // paused reports whether commands that did not run are sent again later.
 func (c *client) paused(l *loop) bool { return l.now.Before(c.pause) }
 
-// block marks the client as stuck. What may change that calls again, or wake for all.
+// block marks the client as stuck. It stays so until schedule or wake is called.
 func (c *client) block(l *loop) {
 	c.since = time.Time{}
 	if !c.closed {
@@ -354,8 +354,8 @@ func (c *client) wait(l *loop) {
 	c.since = since
 }
 
-// ending is why nothing more can be read.
-func ending(errno syscall.Errno) error {
+// readError returns why nothing more can be read.
+func readError(errno syscall.Errno) error {
 	if errno == 0 {
 		return io.EOF
 	}

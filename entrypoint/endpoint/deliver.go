@@ -17,12 +17,12 @@ import (
 // maxLine is how much of an error is looked at: the ones that matter are short.
 const maxLine = 4 << 10
 
-var errUnasked = errors.New("a reply to no command")
+var errUnexpectedReply = errors.New("a reply to no command")
 
 // delivery is what becomes of one reply.
 type delivery struct {
 	sink     *client     // gets it; nil: it is dropped
-	first    byte        // of the reply; '>': a message that nobody asked for
+	first    byte        // of the reply; '>': it is a message, not a reply
 	hold     bool        // it is held until replicas confirm what was written
 	instead  []byte      // what its client gets in its place; nil: the reply itself
 	refused  bool        // the server is not master: the command is sent again
@@ -95,7 +95,7 @@ func (u *upstream) deliver(l *loop, data []byte) {
 
 // complete reports whether enough of a reply is there to know what it means.
 func (u *upstream) complete(data []byte) bool {
-	line, all := data[0] == '-', u.owner != nil && (u.owner.subscriberMove.mark != "" || (u.owner.session.Listening && (len(data) < 6 || command.Subscribed(data))))
+	line, all := data[0] == '-', u.owner != nil && (u.owner.subscriberMove.channel != "" || (u.owner.session.Listening && (len(data) < 6 || command.Subscribed(data))))
 	if u.ops.count > 0 {
 		o := u.ops.at(0)
 		line, all = line || o.kind != opCommand, all || o.kind == opLast || (o.runsScripts() && data[0] == '*')
@@ -113,7 +113,7 @@ func (u *upstream) complete(data []byte) bool {
 // inspect looks at the beginning of a reply, and decides what becomes of it.
 func (u *upstream) inspect(l *loop, data []byte) (d delivery, err error) {
 	d.first = data[0]
-	if u.unasked(data) {
+	if u.isMessage(data) {
 		d.first = '>'
 		if u.owner.receiveMark(l, u, data) {
 			return d, nil
@@ -121,7 +121,7 @@ func (u *upstream) inspect(l *loop, data []byte) (d delivery, err error) {
 		switch {
 		case command.Subscribed(data):
 			u.owner.session.Subscriptions.Update(data)
-			u.owner.weigh(l)
+			u.owner.account(l)
 		case data[0] == '-':
 			l.denied(u.owner, data)
 		}
@@ -129,7 +129,7 @@ func (u *upstream) inspect(l *loop, data []byte) (d delivery, err error) {
 		return d, nil
 	}
 	if u.ops.count == 0 || d.first == '>' {
-		return d, errUnasked
+		return d, errUnexpectedReply
 	}
 	o := u.ops.at(0)
 	if o.kind != opCommand {
@@ -140,7 +140,7 @@ func (u *upstream) inspect(l *loop, data []byte) (d delivery, err error) {
 	switch {
 	case (d.first != '-' && !o.runsScripts()) || u.redirected(l, o, data, &d) || !command.Refused(o.refusal(data), o.traits):
 	case u.rephrase(data):
-		d.instead = []byte(command.ReadOnly + u.branch.target.ReadOnly + "\r\n")
+		d.instead = []byte(command.ReadOnly + u.backend.target.ReadOnly + "\r\n")
 	default:
 		l.refused(u, o)
 		if d.refused = c.mayRetry(l); !d.refused && o.muted {
@@ -160,7 +160,7 @@ func (u *upstream) inspect(l *loop, data []byte) (d delivery, err error) {
 	if d.first == '-' {
 		l.denied(c, data)
 	}
-	if o.leaves != 0 {
+	if o.effect != 0 {
 		l.reportUnreplicated(o, u.kept(o), data)
 	}
 	if o.muted {
@@ -175,12 +175,12 @@ func (u *upstream) inspect(l *loop, data []byte) (d delivery, err error) {
 		d.instead = []byte(errDatabase)
 	}
 	// After a reply to half a command the server reads no more, so replicas can't be asked.
-	d.sink, d.hold = c, u.branch.durable() && (o.needsReplicas() || len(c.held.bytes) > 0) && !(u.writing && u.ops.count == 1)
+	d.sink, d.hold = c, u.backend.durable() && (o.needsReplicas() || len(c.held.bytes) > 0) && !(u.writing && u.ops.count == 1)
 	return d, nil
 }
 
-// unasked reports whether the client gets a message that is no reply to a command.
-func (u *upstream) unasked(data []byte) bool {
+// isMessage reports whether the data begins with a message instead of a reply to a command.
+func (u *upstream) isMessage(data []byte) bool {
 	switch {
 	case u.owner == nil:
 		return false
@@ -209,7 +209,7 @@ func (u *upstream) ownReply(l *loop, o *op, data []byte) (value int64) {
 		o.client.blocked.ids = append(o.client.blocked.ids, command.LastID(data))
 	case o.kind == opProbe:
 		o.client.session.ProbeAnswered(data)
-		l.again(o.client)
+		l.schedule(o.client)
 	}
 	return -1
 }
@@ -218,7 +218,7 @@ func (u *upstream) ownReply(l *loop, o *op, data []byte) (value int64) {
 // run it: the client gets the owner's reason instead. The line has to be complete.
 func (u *upstream) rephrase(line []byte) bool {
 	known := bytes.HasPrefix(line, []byte(command.ReadOnly)) || bytes.HasPrefix(line, []byte("-ERR WAIT"))
-	return u.branch.target.ReadOnly != "" && !u.past && known && bytes.IndexByte(line, '\n') >= 0
+	return u.backend.target.ReadOnly != "" && !u.retired && known && bytes.IndexByte(line, '\n') >= 0
 }
 
 // mayRetry reports whether a refused command may still be sent to another master. There is a
@@ -238,7 +238,7 @@ func (u *upstream) pass(l *loop, b []byte) {
 	}
 	if u.hold {
 		c.held.bytes = append(c.held.bytes, b...)
-		c.weigh(l)
+		c.account(l)
 		return
 	}
 	switch {
@@ -246,10 +246,10 @@ func (u *upstream) pass(l *loop, b []byte) {
 		c.send(l, b)
 	case u.first == '>':
 		c.batch.message(b)
-		l.again(c)
+		l.schedule(c)
 	default:
 		c.batch.receive(u.ops.at(0).part, b)
-		l.again(c)
+		l.schedule(c)
 	}
 	u.stalled = u.ownerFull()
 }
@@ -263,7 +263,7 @@ func (u *upstream) endReply(l *loop) {
 		if u.hold {
 			u.owner.held.mark(false, -1)
 		}
-		if u.owner.subscriberMove.marked {
+		if u.owner.subscriberMove.received {
 			u.owner.subscriberMoved(l)
 		}
 		return
@@ -323,7 +323,7 @@ func (u *upstream) answered(l *loop, o *op) {
 			c.leaveOthers(l)
 		}
 		c.join(l)
-		c.weigh(l)
+		c.account(l)
 	}
 	if c.session.LoggedIn() || (o.note == 0 && u.first != '-') { // the server may know better whether it has to log in
 		c.endLogin(l)
@@ -341,18 +341,18 @@ func (u *upstream) answered(l *loop, o *op) {
 	if c.inflight == 0 {
 		c.session.Blocking = false
 	}
-	if c.inflight == 0 && (c.stuck || c.ending || c.eof || u.past || l.dismissed(c) || len(c.replay) > 0 || c.batch != nil) {
-		l.again(c)
+	if c.inflight == 0 && (c.stuck || c.ending || c.eof || u.retired || l.dismissed(c) || len(c.replay) > 0 || c.batch != nil) {
+		l.schedule(c)
 	}
 }
 
-// refusedHalfway closes a connection after an error that the server sent before the command
+// refusedMidCommand closes a connection after an error that the server sent before the command
 // was complete: it reads no more.
-func (c *client) refusedHalfway(l *loop) {
+func (c *client) refusedMidCommand(l *loop) {
 	c.abort(l)
 	c.in, c.ending = nil, true
 	c.next()
-	l.again(c)
+	l.schedule(c)
 }
 
 func (u *upstream) kept(o *op) []byte {
@@ -393,8 +393,8 @@ func (u *upstream) settle(l *loop) {
 	u.trim(l)
 	switch {
 	case u.writing && u.ops.count == 0:
-		u.owner.refusedHalfway(l)
-	case u.ops.count > 0 || !u.past:
+		u.owner.refusedMidCommand(l)
+	case u.ops.count > 0 || !u.retired:
 	case u.owner != nil:
 		u.owner.moved(l, u)
 	default:

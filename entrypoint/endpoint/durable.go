@@ -14,7 +14,7 @@ import (
 // writes are held until it is answered. Nothing is sent meanwhile: the server would not
 // read it, and the commands that gather share the next WAIT.
 
-func (b *branch) durable() bool {
+func (b *backend) durable() bool {
 	return b.loop.options.Durability.Replicas > 0 && b.target.ReadOnly == "" && !b.loop.isReplica(b)
 }
 
@@ -39,7 +39,7 @@ type held struct {
 type heldEnd struct {
 	at    int
 	wrote bool
-	part  int // of the client's batch; -1: it is a message that nobody asked for
+	part  int // of the client's batch; -1: it is a message, not a reply
 }
 
 func (h *held) mark(wrote bool, part int) {
@@ -48,7 +48,7 @@ func (h *held) mark(wrote bool, part int) {
 
 // sendable returns what may be sent now.
 func (u *upstream) sendable(l *loop) []byte {
-	if u.branch.durable() && u.unconfirmed && u.waitEnd == 0 && !u.writing && u.state == upstreamReady && !u.inTransaction() {
+	if u.backend.durable() && u.unconfirmed && u.waitEnd == 0 && !u.writing && u.state == upstreamReady && !u.inTransaction() {
 		u.pushWait(l)
 	}
 	if u.waitEnd > 0 {
@@ -61,7 +61,7 @@ func (u *upstream) sendable(l *loop) []byte {
 func (u *upstream) inTransaction() bool { return u.owner != nil && u.owner.session.Multi }
 
 func (u *upstream) pushWait(l *loop) {
-	u.replicas = u.branch.master.replicas.Load()
+	u.replicas = u.backend.master.replicas.Load()
 	timeout := l.options.Durability.Timeout.Milliseconds()
 	u.push(resp.Append(nil, "WAIT", strconv.FormatInt(u.replicas, 10), strconv.FormatInt(timeout, 10)), op{kind: opWait})
 	u.unconfirmed, u.waitEnd = false, u.out.end()
@@ -71,11 +71,11 @@ func (u *upstream) pushWait(l *loop) {
 func (l *loop) confirmed(u *upstream, n int64) {
 	u.waitEnd = 0
 	enough := n >= u.replicas
-	if !enough && n >= 0 && u.branch.master.replicas.Load() < u.replicas && !u.past && !u.writing && !u.inTransaction() {
+	if !enough && n >= 0 && u.backend.master.replicas.Load() < u.replicas && !u.retired && !u.writing && !u.inTransaction() {
 		// One that it waited for has left since. How many have the write is asked again, because
 		// the one that left may have been counted.
 		u.pushWait(l)
-		l.dirtied(u)
+		l.markDirty(u)
 		return
 	}
 	for _, c := range u.holders {
@@ -93,11 +93,11 @@ func (l *loop) confirmed(u *upstream, n int64) {
 		} else {
 			c.send(l, replies.bytes)
 		}
-		l.again(c)
+		l.schedule(c)
 	}
 	clear(u.holders)
 	u.holders = u.holders[:0]
-	l.dirtied(u)
+	l.markDirty(u)
 }
 
 // unconfirmed replaces the replies to writes with errors.
@@ -125,7 +125,7 @@ func (c *client) countWrites(l *loop, u *upstream) (known bool) {
 	if c.wrote == nil || c.wrote == u {
 		return true
 	}
-	if c.wrote.epoch != c.wrote.branch.epoch && (c.wrote.past || c.wrote.state == upstreamClosed) {
+	if c.wrote.epoch != c.wrote.backend.epoch && (c.wrote.retired || c.wrote.state == upstreamClosed) {
 		return false
 	}
 	u.push(resp.Append(nil, "PUBLISH", command.WaitChannel, ""), op{client: c, kind: opIgnore})

@@ -2,7 +2,7 @@
 
 // Package endpoint is the write endpoint: it forwards clients to the current master, and
 // keeps their connections while mastership moves. A release with shards has several masters
-// (master.go): the slot of a command's key chooses one (shards.go), and commands for several are
+// (master.go): the slot of a command's key chooses one (shards.go, redirect.go), and commands for several are
 // split. A pipeline for several runs at all of them at once (batch.go). Reads may go to a replica
 // (replica.go).
 //
@@ -11,7 +11,7 @@
 // stream of replies. Replies come in the order of the commands, so each upstream keeps a
 // queue of the clients that wait for them (queue.go). Commands that leave nothing behind on
 // a connection share a few upstreams (shared.go). A client that makes use of its
-// connection's state gets an upstream of its own (route.go).
+// connection's state gets an upstream of its own (route.go), and so does one with long commands (long.go).
 //
 // TLS is between a socket and its loop (socket.go), so that nothing else depends on it. Its
 // handshakes run in goroutines of their own (handshake.go).
@@ -167,7 +167,7 @@ type Endpoint struct {
 
 	// They bound how many TLS handshakes compute at the same time, so that the loops get a processor.
 	// Those with the master have their own: many new clients must not delay them.
-	clientTurns, masterTurns chan struct{}
+	clientHandshakes, masterHandshakes chan struct{}
 
 	clients  atomic.Int64
 	learning sync.WaitGroup // goroutines that query the servers
@@ -185,7 +185,7 @@ func New(o Options) (*Endpoint, error) {
 	}
 	e := &Endpoint{options: o, masters: map[string]*Master{}}
 	places := max(1, runtime.GOMAXPROCS(0)-1)
-	e.clientTurns, e.masterTurns = make(chan struct{}, places), make(chan struct{}, places)
+	e.clientHandshakes, e.masterHandshakes = make(chan struct{}, places), make(chan struct{}, places)
 	for range o.Threads {
 		l, err := newLoop(e)
 		if err != nil {
@@ -194,8 +194,8 @@ func New(o Options) (*Endpoint, error) {
 		}
 		e.loops = append(e.loops, l)
 	}
-	for i, b := range e.Master("").branches {
-		e.loops[i].only = b
+	for i, b := range e.Master("").backends {
+		e.loops[i].defaultBackend = b
 	}
 	if o.MaxStaleness > 0 {
 		e.addReplica()

@@ -19,22 +19,22 @@ type handshakes struct {
 }
 
 // handshake runs a TLS handshake in a goroutine. The loop calls done after it.
-func (l *loop) handshake(s *socket, turns chan struct{}, begin func(net.Conn) *tls.Conn, done func(error)) error {
+func (l *loop) handshake(s *socket, semaphore chan struct{}, begin func(net.Conn) *tls.Conn, done func(error)) error {
 	// The loop may close its descriptor at any time.
 	fd, err := duplicate(s.fd)
 	if err != nil {
 		return err
 	}
-	e := &encryption{fd: fd, ready: make(chan struct{}, 1), turns: turns}
+	e := &encryption{fd: fd, ready: make(chan struct{}, 1), semaphore: semaphore}
 	e.conn = begin(e)
 	s.tls = e
 	go func() {
-		e.turns <- struct{}{}
+		e.semaphore <- struct{}{}
 		err := e.conn.Handshake()
-		<-e.turns
+		<-e.semaphore
 		syscall.Close(fd)
 		l.post(func() {
-			e.fd, e.ready, e.turns = s.fd, nil, nil
+			e.fd, e.ready, e.semaphore = s.fd, nil, nil
 			e.shrink()
 			done(err)
 		})
@@ -45,10 +45,10 @@ func (l *loop) handshake(s *socket, turns chan struct{}, begin func(net.Conn) *t
 // wait lets other handshakes compute until the socket has an event.
 func (e *encryption) wait() {
 	e.waits.Store(int64(clock.Now()))
-	<-e.turns
+	<-e.semaphore
 	<-e.ready
 	e.waits.Store(0)
-	e.turns <- struct{}{}
+	e.semaphore <- struct{}{}
 	e.flush() // crypto/tls gets an error when it goes on
 }
 
@@ -149,7 +149,7 @@ func (l *loop) startHandshakes() {
 			continue
 		}
 		begin := func(conn net.Conn) *tls.Conn { return tls.Server(conn, l.options.TLS) }
-		if err := l.handshake(&c.socket, l.endpoint.clientTurns, begin, func(err error) { c.handshakeDone(l, err) }); err != nil {
+		if err := l.handshake(&c.socket, l.endpoint.clientHandshakes, begin, func(err error) { c.handshakeDone(l, err) }); err != nil {
 			l.options.Log.Warn("cannot serve a connection", "error", err)
 			c.close(l)
 			continue

@@ -66,7 +66,7 @@ func (m *Master) setTable(ctx context.Context, t command.Table) {
 	if ctx.Err() != nil {
 		return
 	}
-	for _, b := range m.branches {
+	for _, b := range m.backends {
 		b.loop.post(func() {
 			b.loop.table = t
 			b.loop.wake()

@@ -33,26 +33,26 @@ func (m *Master) expired(now time.Duration) bool { return m.left(now) == 0 }
 
 // fenced reports whether nothing may be exchanged with the master any more: Abandon was called, or
 // the lease has run out.
-func (b *branch) fenced(now time.Duration) bool {
+func (b *backend) fenced(now time.Duration) bool {
 	if b.abandoning.Load() > 0 {
 		return true
 	}
 	if !b.master.expired(now) {
 		return false
 	}
-	if !b.lapsed {
-		b.lapsed, b.held = true, true
+	if !b.leaseExpired {
+		b.leaseExpired, b.held = true, true
 		b.loop.options.OnRefused()
 	}
 	return true
 }
 
 // leaseRenewed goes on after the lease had run out, with the same master.
-func (b *branch) leaseRenewed() {
-	b.lapsed = false
+func (b *backend) leaseRenewed() {
+	b.leaseExpired = false
 	for u := range b.upstreams {
 		b.loop.resume = append(b.loop.resume, u)
-		b.loop.dirtied(u)
+		b.loop.markDirty(u)
 	}
 }
 

@@ -15,8 +15,8 @@ type listener struct {
 	since  time.Time
 }
 
-// arrivals are clients that come, and those that have to leave.
-type arrivals struct {
+// acceptState says whether new clients are accepted, and which ones have to leave.
+type acceptState struct {
 	listener    *listener // nil: no clients are accepted
 	draining    bool
 	dismissedAt time.Time // when all clients were last told to leave
@@ -86,7 +86,7 @@ func (e *Endpoint) accept(first *loop, fd int, turn uint64) {
 
 // addClient makes a connection a client of this loop.
 func (l *loop) addClient(fd int) {
-	c := &client{socket: socket{fd: fd}, masterLink: masterLink{branch: l.only}, born: l.now}
+	c := &client{socket: socket{fd: fd}, masterLink: masterLink{backend: l.defaultBackend}, born: l.now}
 	tuneClient(fd)
 	if err := l.watch(fd, c); err != nil || l.stopped {
 		l.options.Log.Warn("cannot serve a connection", "error", err)
@@ -109,10 +109,10 @@ func (l *loop) addClient(fd int) {
 const drainQuiet = 500 * time.Millisecond
 
 // A client that writes the commands of a pipeline one by one must not be disconnected between two of them. So a reply to a
-// client that is to leave waits this long for more commands. Longer ones than maxParting don't wait.
+// client that is to leave waits this long for more commands. Longer ones than maxDelayed don't wait.
 const (
-	partingPause = 10 * time.Millisecond
-	maxParting   = 4 << 10
+	leaveDelay = 10 * time.Millisecond
+	maxDelayed = 4 << 10
 )
 
 // dismiss disconnects each client as soon as it is answered. Those that come after stay.

@@ -20,7 +20,7 @@ type handler interface {
 }
 
 // loop is one thread with its clients and upstreams. Only that thread uses its fields, except
-// for the mail and the counters.
+// for the posted functions and the counters.
 type loop struct {
 	endpoint *Endpoint
 	options  *Options
@@ -34,7 +34,7 @@ type loop struct {
 	stopped  bool
 
 	clients  map[*client]struct{}
-	stuck    map[*client]struct{}   // cannot go on
+	stuck    map[*client]struct{}   // cannot proceed
 	timed    map[*upstream]struct{} // have a deadline
 	next     []*client              // to be advanced
 	dirty    []*upstream            // to be flushed
@@ -44,20 +44,20 @@ type loop struct {
 	warned   map[string]time.Time   // when a message was last logged
 	memory
 	handshakes
-	arrivals
+	acceptState
 
-	branches []*branch // of all masters
-	only     *branch   // of the one that a release without shards has
-	pools    map[string]*pool
-	slots    *slots    // nil: there are no shards
-	moves    int       // counts changes of masters and of their slots
-	batches  sync.Pool // to be reused
-	replica  *replica  // answers reads; nil: the master does
-	table    command.Table
-	scripts  map[uint64]struct{} // the hashes of those that OnScript was given
+	backends       []*backend // of all masters
+	defaultBackend *backend   // the only master without shards; with shards, it owns the slots that have no master
+	pools          map[string]*pool
+	slots          *slots    // nil: there are no shards
+	moves          int       // counts changes of masters and of their slots
+	batches        sync.Pool // to be reused
+	replica        *replica  // answers reads; nil: the master does
+	table          command.Table
+	scripts        map[uint64]struct{} // hashes of the scripts that were reported to OnScript
 
 	mu     sync.Mutex
-	mail   []func()
+	posted []func()
 	closed bool
 	count  counters
 }
@@ -65,7 +65,7 @@ type loop struct {
 const (
 	// tick is how often deadlines are checked while there are any.
 	tick = 10 * time.Millisecond
-	// restAfter is how long a loop without traffic sleeps in the kernel: see waiter.wait.
+	// restAfter is how long a loop without traffic sleeps in the kernel before it is parked: see waiter.wait.
 	restAfter = 100 * time.Millisecond
 	// linger is how long a client may take to disconnect after it was told to, and how long a
 	// former master may take to end a blocked command.
@@ -115,15 +115,15 @@ func (l *loop) close() {
 	syscall.Close(l.wakeup)
 }
 
-// post has the loop call a function. It may be called from any goroutine.
+// post runs a function on the loop's thread. It may be called from any goroutine.
 func (l *loop) post(do func()) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.closed {
 		return // the descriptor may have been reused
 	}
-	l.mail = append(l.mail, do)
-	if len(l.mail) == 1 {
+	l.posted = append(l.posted, do)
+	if len(l.posted) == 1 {
 		one := uint64(1)
 		_, _ = syscall.Write(l.wakeup, unsafe.Slice((*byte)(unsafe.Pointer(&one)), unsafe.Sizeof(one)))
 	}
@@ -134,10 +134,10 @@ func (l *loop) event(*loop, uint32) {
 	var count [8]byte
 	_, _ = syscall.Read(l.wakeup, count[:])
 	l.mu.Lock()
-	mail := l.mail
-	l.mail = nil
+	posted := l.posted
+	l.posted = nil
 	l.mu.Unlock()
-	for _, do := range mail {
+	for _, do := range posted {
 		do()
 	}
 }
@@ -147,13 +147,13 @@ func (l *loop) run() error {
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
 	for !l.stopped {
-		events, err := l.waiter.wait(l.patience(), l.now.Sub(l.busy) >= restAfter)
+		events, err := l.waiter.wait(l.timeout(), l.now.Sub(l.busy) >= restAfter)
 		if err != nil {
 			return err
 		}
 		l.now = time.Now()
-		now := clock.Now() // once for all branches: it is a system call
-		for _, b := range l.branches {
+		now := clock.Now() // once for all backends: it is a system call
+		for _, b := range l.backends {
 			b.fenced(now)
 		}
 		if l.replica != nil {
@@ -170,12 +170,12 @@ func (l *loop) run() error {
 		}
 		l.work()
 		l.evict()
-		if l.timing() && l.now.Sub(l.ticked) >= tick {
+		if l.hasDeadlines() && l.now.Sub(l.ticked) >= tick {
 			l.ticked = l.now
 			l.deadlines()
 			l.work()
 		}
-		if l.sweeps() && l.now.Sub(l.swept) >= sweepPause {
+		if l.needsSweep() && l.now.Sub(l.swept) >= sweepPause {
 			l.sweep()
 		}
 		l.release()
@@ -214,28 +214,28 @@ func (l *loop) work() {
 	l.count.waiting.Store(int64(len(l.stuck)))
 }
 
-// patience is how long to sleep: forever, unless there is work left or a deadline.
-func (l *loop) patience() time.Duration {
+// timeout returns how long to sleep: forever, unless there is work left or a deadline.
+func (l *loop) timeout() time.Duration {
 	switch {
 	case len(l.next) > 0 || len(l.resume) > 0 || len(l.dirty) > 0:
 		return 0
-	case l.timing():
+	case l.hasDeadlines():
 		return tick
 	}
-	rest := forever
-	if l.sweeps() {
-		rest = sweepPause
+	timeout := forever
+	if l.needsSweep() {
+		timeout = sweepPause
 	}
 	now := clock.Now()
-	for _, b := range l.branches {
-		if left := b.master.left(now); left < rest && !b.lapsed {
-			rest = left + time.Millisecond
+	for _, b := range l.backends {
+		if left := b.master.left(now); left < timeout && !b.leaseExpired {
+			timeout = left + time.Millisecond
 		}
 	}
-	return rest
+	return timeout
 }
 
-func (l *loop) timing() bool {
+func (l *loop) hasDeadlines() bool {
 	return len(l.stuck) > 0 || len(l.timed) > 0 || (!l.dismissedAt.IsZero() && len(l.clients) > 0) ||
 		(l.listener != nil && l.listener.paused)
 }
@@ -249,8 +249,8 @@ func (l *loop) deadlines() {
 		case l.now.Sub(c.since) >= l.options.HoldTimeout:
 			c.expire(l)
 			l.evict()
-		case c.branch.open() && !l.now.Before(c.branch.retryAt) && !c.paused(l):
-			l.again(c)
+		case c.backend.open() && !l.now.Before(c.backend.retryAt) && !c.paused(l):
+			l.schedule(c)
 		}
 	}
 	for u := range l.timed {
@@ -268,12 +268,12 @@ func (l *loop) deadlines() {
 		quiet := l.quiet()
 		for c := range l.clients {
 			switch {
-			case !c.parting.IsZero() && l.now.Sub(c.parting) >= partingPause:
+			case !c.delayedSince.IsZero() && l.now.Sub(c.delayedSince) >= leaveDelay:
 				c.drainOut(l)
 			case c.leaving && l.now.Sub(c.since) >= linger, quiet && c.stage != stageOpen:
 				c.close(l)
 			case quiet && !c.leaving && l.dismissed(c):
-				l.again(c)
+				l.schedule(c)
 			}
 		}
 	}
@@ -282,23 +282,23 @@ func (l *loop) deadlines() {
 	}
 }
 
-// again has a client advanced once the events of this round are handled.
-func (l *loop) again(c *client) {
+// schedule advances a client once the events of this round are handled.
+func (l *loop) schedule(c *client) {
 	if !c.queued && !c.closed {
 		c.queued = true
 		l.next = append(l.next, c)
 	}
 }
 
-// wake has all stuck clients advanced.
+// wake schedules all stuck clients.
 func (l *loop) wake() {
 	for c := range l.stuck {
-		l.again(c)
+		l.schedule(c)
 	}
 }
 
-// dirtied has an upstream flushed at the end of this round.
-func (l *loop) dirtied(u *upstream) {
+// markDirty flushes an upstream at the end of this round.
+func (l *loop) markDirty(u *upstream) {
 	if !u.dirty && u.state != upstreamClosed {
 		u.dirty = true
 		l.dirty = append(l.dirty, u)
@@ -343,7 +343,7 @@ func (l *loop) closeClients() {
 
 func (l *loop) shutdown() {
 	l.closeClients()
-	for _, b := range l.branches {
+	for _, b := range l.backends {
 		for u := range b.upstreams {
 			u.close(l)
 		}

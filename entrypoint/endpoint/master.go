@@ -16,7 +16,7 @@ import (
 // methods may be called from any goroutine.
 type Master struct {
 	endpoint *Endpoint
-	branches []*branch // one for each loop
+	backends []*backend // one for each loop
 
 	replicas atomic.Int64 // that confirm a write
 	until    atomic.Int64 // when the lease ends, on the clock of package clock; 0: there is none
@@ -29,24 +29,24 @@ type Master struct {
 	stopLearning func() // ends the goroutine that queries the target
 }
 
-// branch is what one loop knows of a master. Only that loop's thread uses its fields, except for
+// backend is one loop's state of a master. Only that loop's thread uses its fields, except for
 // abandoning.
-type branch struct {
+type backend struct {
 	master *Master
 	loop   *loop
-	index  int // among the loop's branches
+	index  int // among the loop's backends
 
-	target     Target
-	held       bool      // commands wait until the next Point
-	lapsed     bool      // the lease has run out, and the owner was told
-	slotMissed bool      // a slot moved from here to an unknown master, and the owner was told
-	epoch      uint64    // counts masters, and lost connections to them
-	retryAt    time.Time // when to connect again after a failure
-	openAt     time.Time // when to send again after a refusal
-	upstreams  map[*upstream]struct{}
-	opening    int // upstreams that are not ready yet
+	target       Target
+	held         bool      // commands wait until the next Point
+	leaseExpired bool      // the lease has run out, and the owner was told
+	slotMissed   bool      // a slot moved from here to an unknown master, and the owner was told
+	epoch        uint64    // counts masters, and lost connections to them
+	retryAt      time.Time // when to connect again after a failure
+	openAt       time.Time // when to send again after a refusal
+	upstreams    map[*upstream]struct{}
+	opening      int // upstreams that are not ready yet
 
-	abandoning atomic.Int64 // calls of Abandon that are in the mail
+	abandoning atomic.Int64 // calls of Abandon that the loop has not handled yet
 }
 
 // Master returns the master of a shard, made at the first call. A release without shards has
@@ -60,9 +60,9 @@ func (e *Endpoint) Master(shard string) *Master {
 	m := &Master{endpoint: e, stopLearning: func() {}}
 	m.Confirm(e.options.Durability.Replicas)
 	for _, l := range e.loops {
-		b := &branch{master: m, loop: l, index: len(e.masters), held: true, upstreams: map[*upstream]struct{}{}}
-		m.branches = append(m.branches, b)
-		l.post(func() { l.branches = append(l.branches, b) })
+		b := &backend{master: m, loop: l, index: len(e.masters), held: true, upstreams: map[*upstream]struct{}{}}
+		m.backends = append(m.backends, b)
+		l.post(func() { l.backends = append(l.backends, b) })
 	}
 	e.masters[shard] = m
 	return m
@@ -93,7 +93,7 @@ func (m *Master) PointUntil(target Target, until time.Duration) error {
 		m.unreached.Store(0)
 		m.suspected.Store(0)
 	}
-	for _, b := range m.branches {
+	for _, b := range m.backends {
 		b.loop.post(func() { b.point(target, moved, before) })
 	}
 	switch {
@@ -108,7 +108,7 @@ func (m *Master) PointUntil(target Target, until time.Duration) error {
 
 // Hold makes new commands wait until Point.
 func (m *Master) Hold() {
-	for _, b := range m.branches {
+	for _, b := range m.backends {
 		b.loop.post(func() { b.held = true })
 	}
 }
@@ -125,7 +125,7 @@ func (m *Master) Abandon() {
 func (m *Master) abandon() {
 	m.stopLearning()
 	m.target = Target{}
-	for _, b := range m.branches {
+	for _, b := range m.backends {
 		b.abandoning.Add(1)
 		b.loop.post(func() {
 			b.abandoning.Add(-1)

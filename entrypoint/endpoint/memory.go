@@ -27,12 +27,12 @@ const (
 	sweepPause = time.Second
 )
 
-// memory is what a loop knows of the memory that is kept for clients.
+// memory tracks the memory that a loop keeps for clients.
 type memory struct {
-	weight      int       // bytes
-	logins      list.List // clients that have to log in, as *pendingLogin, in the order in which they came
-	loginWeight int       // the part of weight that is theirs
-	shared      int       // upstreams that clients share
+	used      int       // bytes
+	logins    list.List // clients that have to log in, as *pendingLogin, in the order in which they came
+	loginUsed int       // their part of used
+	shared    int       // upstreams that clients share
 
 	spare    [][]byte               // buffers to be reused
 	large    map[*upstream]struct{} // keep more than they may need
@@ -40,9 +40,9 @@ type memory struct {
 	swept    time.Time
 }
 
-// rest frees unused memory: that of one client's upstream at once, that of a shared one in
+// shrink frees unused memory: that of one client's upstream at once, that of a shared one in
 // the next sweep.
-func (u *upstream) rest(l *loop) {
+func (u *upstream) shrink(l *loop) {
 	if u.owner == nil {
 		if cap(u.out.bytes) > largeCapacity || len(u.ops.ring) > largeRing {
 			l.large[u] = struct{}{}
@@ -108,25 +108,25 @@ const (
 	heldSize = int(unsafe.Sizeof(heldEnd{}) + unsafe.Sizeof(uintptr(0)))
 )
 
-// weigh updates how many bytes are kept for a client, and for all of them. Idle clients
-// weigh next to nothing: MaxConnections limits them.
-func (c *client) weigh(l *loop) {
-	weight := 0
+// account updates how many bytes are kept for a client, and for all of them. Idle clients
+// use next to nothing: MaxConnections limits them.
+func (c *client) account(l *loop) {
+	used := 0
 	if !c.closed {
-		weight = max(cap(c.in), c.room) + cap(c.out) + cap(c.replay) + cap(c.transaction.commands) + c.session.Size() + c.tls.size()
-		weight += cap(c.held.bytes) + cap(c.held.ends)*heldSize
+		used = max(cap(c.in), c.room) + cap(c.out) + cap(c.replay) + cap(c.transaction.commands) + c.session.Size() + c.tls.size()
+		used += cap(c.held.bytes) + cap(c.held.ends)*heldSize
 		for u := range c.owned {
-			weight += u.size()
+			used += u.size()
 		}
 		if c.batch != nil {
-			weight += c.batch.size + len(c.batch.parts)*partSize
+			used += c.batch.size + len(c.batch.parts)*partSize
 		}
 	}
-	l.weight += weight - c.weight
+	l.used += used - c.used
 	if c.pending != nil {
-		l.loginWeight += weight - c.weight
+		l.loginUsed += used - c.used
 	}
-	c.weight = weight
+	c.used = used
 }
 
 // size is how many bytes an upstream keeps while something is under way.
@@ -180,23 +180,23 @@ func (c *client) backlog() int {
 	return len(c.out)
 }
 
-// evict closes the heaviest clients until the others are within the limit, like
+// evict closes the largest clients until the others are within the limit, like
 // maxmemory-clients in a server. Those that have to log in go first.
 func (l *loop) evict() {
 	limit := l.options.MaxMemory / len(l.endpoint.loops)
-	for l.loginWeight > limit/loginPart || (l.loginWeight > 0 && l.weight > limit-limit/sharedPart) {
+	for l.loginUsed > limit/loginPart || (l.loginUsed > 0 && l.used > limit-limit/sharedPart) {
 		l.count.evicted.Add(1)
 		l.oldestLogin().close(l)
 	}
-	for l.weight > limit-limit/sharedPart && len(l.clients) > 0 {
-		var heaviest *client
+	for l.used > limit-limit/sharedPart && len(l.clients) > 0 {
+		var largest *client
 		for c := range l.clients {
-			if heaviest == nil || c.weight > heaviest.weight {
-				heaviest = c
+			if largest == nil || c.used > largest.used {
+				largest = c
 			}
 		}
 		l.count.evicted.Add(1)
-		heaviest.close(l)
+		largest.close(l)
 	}
 }
 
@@ -212,8 +212,8 @@ func (u *upstream) reserve(l *loop) {
 	}
 }
 
-// sweeps reports whether there may be unused memory, or a client that takes too long to begin.
-func (l *loop) sweeps() bool {
+// needsSweep reports whether there may be unused memory, or a client that takes too long to begin.
+func (l *loop) needsSweep() bool {
 	return len(l.large) > 0 || len(l.spare) > 0 || len(l.largeTLS) > 0 || len(l.connecting) > 0 || l.logins.Len() > 0
 }
 

@@ -11,26 +11,26 @@ import (
 )
 
 // open reports whether commands can be sent now.
-func (b *branch) open() bool {
+func (b *backend) open() bool {
 	l := b.loop
 	return !b.held && !l.now.Before(b.openAt) && (l.table != nil || (l.slots == nil && !b.durable()))
 }
 
-// point opens the branch to a server. If it is another one, connections to the former master get
+// point opens the backend to a server. If it is another one, connections to the former master get
 // no more commands, and pass on no replies once its lease, which ends at before, has run out.
-func (b *branch) point(target Target, moved bool, before time.Duration) {
+func (b *backend) point(target Target, moved bool, before time.Duration) {
 	b.target, b.held = target, false
 	if moved {
 		b.epoch++
 		b.retryAt, b.openAt = time.Time{}, time.Time{}
 		for u := range b.upstreams {
-			if !u.past {
+			if !u.retired {
 				u.until = before
 			}
 			u.retire(b.loop)
 		}
 	}
-	if b.lapsed {
+	if b.leaseExpired {
 		b.leaseRenewed()
 	}
 	if s := b.loop.slots; s != nil {
@@ -41,10 +41,10 @@ func (b *branch) point(target Target, moved bool, before time.Duration) {
 
 // retire closes an upstream as soon as it has answered what it was sent.
 func (u *upstream) retire(l *loop) {
-	if u.past || u.state == upstreamClosed {
+	if u.retired || u.state == upstreamClosed {
 		return
 	}
-	u.past = true
+	u.retired = true
 	u.deadline = l.now.Add(l.options.HoldTimeout)
 	l.timed[u] = struct{}{}
 	if u.pool != nil {
@@ -59,7 +59,7 @@ func (u *upstream) retire(l *loop) {
 		u.close(l)
 		if c != nil {
 			c.drop(l, u)
-			l.again(c)
+			l.schedule(c)
 		}
 	case c == nil && u.ops.count == 0:
 		u.close(l)
@@ -88,19 +88,19 @@ func (c *client) moved(l *loop, u *upstream) {
 	u.close(l)
 	c.drop(l, u)
 	if c.stuck {
-		l.again(c)
+		l.schedule(c)
 	}
 }
 
 // refused is called when a server says that it is not master: nothing more is sent there until
 // the owner calls Point. A script can say the same. So its error only makes its own client wait.
 func (l *loop) refused(u *upstream, o *op) {
-	b := u.branch
+	b := u.backend
 	if l.isReplica(b) {
-		u.doubted = l.endpoint.marks.Next()
+		u.staleMark = l.endpoint.marks.Next()
 		return
 	}
-	if u.past || b.held {
+	if u.retired || b.held {
 		return
 	}
 	if o.traits.Scripted() {
@@ -125,13 +125,13 @@ func (l *loop) lost(u *upstream, err error) {
 	}
 	l.options.Log.Debug("connection to the master lost", "error", err)
 	// A WAIT on another connection does not count the writes on this one.
-	u.branch.epoch++
+	u.backend.epoch++
 	// Servers close idle connections: only one with commands under way may mean that the master
 	// is lost.
-	telling := !u.past && u.ops.count > 0
+	suspect := !u.retired && u.ops.count > 0
 	l.closeAndRetry(u, err)
-	if telling {
-		u.branch.master.notifyOwner(&u.branch.master.lost)
+	if suspect {
+		u.backend.master.notifyOwner(&u.backend.master.lost)
 	}
 	l.wake()
 }
@@ -155,14 +155,14 @@ func (l *loop) closeAndRetry(u *upstream, why error) {
 		if c == nil || c.closed || o.kind != opCommand {
 			continue
 		}
-		again := o.refused || o.end > out.sent || (l.isReplica(u.branch) && (i > 0 || u.reply.Fresh()))
+		again := o.refused || o.end > out.sent || (l.isReplica(u.backend) && (i > 0 || u.reply.Fresh()))
 		if !o.repeatable() || !again {
 			c.outcomeUnknown(l, o, why)
 			continue
 		}
 		c.inflight--
 		c.repeat(l, u, o, out.slice(o.start, o.end), redirection{})
-		l.again(c)
+		l.schedule(c)
 	}
 	if owner == nil || owner.closed {
 		return
@@ -176,7 +176,7 @@ func (l *loop) closeAndRetry(u *upstream, why error) {
 	case !owner.movable():
 		owner.closeBroken(l)
 	default:
-		l.again(owner)
+		l.schedule(owner)
 	}
 }
 
@@ -203,8 +203,8 @@ func (u *upstream) markRefused(l *loop) {
 }
 
 // abandon closes all connections to the master, and holds commands until the next Point.
-func (b *branch) abandon() {
-	b.held, b.lapsed = true, false
+func (b *backend) abandon() {
+	b.held, b.leaseExpired = true, false
 	b.epoch++
 	for u := range b.upstreams {
 		b.loop.closeAndRetry(u, errExpired)
@@ -233,6 +233,9 @@ func (c *client) closeUnknown(l *loop, why error) {
 
 // inFlight is logged when a client gets no reply.
 const inFlight = "closed a client connection with a command in flight"
+
+// warnPause is the least time between two warnings with the same message.
+const warnPause = 5 * time.Second
 
 // warn logs a problem that may occur often.
 func (l *loop) warn(message string, err error, about ...any) {
@@ -287,7 +290,7 @@ func (c *client) expire(l *loop) {
 	if c.batch != nil {
 		c.batch.fail(failure)
 		c.since = time.Time{}
-		l.again(c)
+		l.schedule(c)
 		return
 	}
 	data := c.in
@@ -312,5 +315,5 @@ func (c *client) expire(l *loop) {
 	c.in = append([]byte(nil), data...)
 	c.next()
 	c.since = time.Time{}
-	l.again(c)
+	l.schedule(c)
 }

@@ -19,7 +19,7 @@ type op struct {
 	watch  bool // keys were watched when it was sent
 	void   bool // EXEC of a transaction that must not run: the server gets DISCARD
 	muted  bool // its client has the reply already
-	leaves command.Leaves
+	effect command.Effect
 	// refused: the server rejected it, in a reply that arrived after the lease had expired
 	refused bool
 }

@@ -17,7 +17,7 @@ import (
 
 // replica is what a loop knows of the replica that answers reads.
 type replica struct {
-	*branch
+	*backend
 	mark  uint64        // the last mark that it received; 0: none
 	since time.Duration // when that mark was sent
 	stale bool          // … which is longer ago than MaxStaleness
@@ -74,21 +74,21 @@ func (e *Endpoint) ReadFrom(target Target) error {
 func (e *Endpoint) addReplica() {
 	e.marks = marks.New()
 	e.replica = e.Master("the replica that answers reads") // no shard has this name
-	for i, b := range e.replica.branches {
-		e.loops[i].replica = &replica{branch: b, stale: true}
+	for i, b := range e.replica.backends {
+		e.loops[i].replica = &replica{backend: b, stale: true}
 	}
 }
 
-func (l *loop) isReplica(b *branch) bool { return l.replica != nil && l.replica.branch == b }
+func (l *loop) isReplica(b *backend) bool { return l.replica != nil && l.replica.backend == b }
 
 // chooseServer selects the server for the next command of the client. It returns false if the command has to
 // wait.
 func (c *client) chooseServer(l *loop, i command.Intent) bool {
 	r := l.replica
 	if i.Traits&command.FromReplica == 0 || i.Own || c.session.Pinned() {
-		return c.switchTo(l, l.only)
+		return c.switchTo(l, l.defaultBackend)
 	}
-	if c.busy() && c.branch.open() && r.now-c.reading.chosen < chooseEvery {
+	if c.busy() && c.backend.open() && r.now-c.reading.chosen < chooseEvery {
 		// Replies must keep the order of the commands, so this one goes to the same server as those
 		// before it.
 		return true
@@ -105,12 +105,12 @@ func (c *client) chooseServer(l *loop, i command.Intent) bool {
 		}
 	case toReplicaSoon:
 		if c.since.IsZero() || l.now.Sub(c.since) < catchUp {
-			c.switchTo(l, l.only)
+			c.switchTo(l, l.defaultBackend)
 			c.wait(l)
 			return false
 		}
 	}
-	return c.switchTo(l, l.only)
+	return c.switchTo(l, l.defaultBackend)
 }
 
 // tryReplica selects the replica if there is a usable connection to it.
@@ -118,16 +118,16 @@ func (c *client) tryReplica(l *loop, r *replica, i command.Intent) bool {
 	if !r.open() {
 		return false
 	}
-	c.switchTo(l, r.branch)
+	c.switchTo(l, r.backend)
 	u := c.choose(l, i)
-	return u != nil && u.state == upstreamReady && !u.past && r.mark > u.doubted
+	return u != nil && u.state == upstreamReady && !u.retired && r.mark > u.staleMark
 }
 
 // updateReading records what the client has seen after a reply.
 func (c *client) updateReading(l *loop, u *upstream, t command.Traits) {
 	m := l.endpoint.marks
 	switch {
-	case l.isReplica(u.branch) && !u.past:
+	case l.isReplica(u.backend) && !u.retired:
 	case t&command.Writes != 0:
 		c.reading.written = m.Last()
 	case t&command.Reads != 0:
@@ -141,7 +141,7 @@ func (r *replica) received(mark uint64, since time.Duration) {
 	r.age(clock.Now())
 	for c := range r.loop.stuck {
 		if !c.since.IsZero() { // waits for a server, not for replies
-			r.loop.again(c)
+			r.loop.schedule(c)
 		}
 	}
 }
@@ -191,15 +191,15 @@ func (m *Master) compare(ctx context.Context, to Target) error {
 	})
 }
 
-// update passes news of the replica to all loops, unless another replica was selected meanwhile.
-func (m *Master) update(ctx context.Context, news func(*replica)) {
+// update changes the replica's state in all loops, unless another replica was selected meanwhile.
+func (m *Master) update(ctx context.Context, apply func(*replica)) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if ctx.Err() != nil {
 		return
 	}
-	for _, b := range m.branches {
-		b.loop.post(func() { news(b.loop.replica) })
+	for _, b := range m.backends {
+		b.loop.post(func() { apply(b.loop.replica) })
 	}
 }
 

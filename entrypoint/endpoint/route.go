@@ -9,7 +9,7 @@ import (
 	"github.com/helm-valkey/helm-valkey/entrypoint/endpoint/wire"
 )
 
-// routeAll sends complete commands on, as far as possible, and returns the rest.
+// routeAll forwards complete commands, as far as possible, and returns the rest.
 func (c *client) routeAll(l *loop, data []byte) []byte {
 	for len(data) > 0 && !c.closed && !c.ending && !c.batch.closed() {
 		if (c.session.Opaque && !c.session.Listening) || c.streaming {
@@ -42,17 +42,7 @@ func (c *client) routeAll(l *loop, data []byte) []byte {
 	return data
 }
 
-// isLong reports whether the next command is streamed instead of kept.
-func (c *client) isLong(l *loop, complete bool) bool {
-	size := c.request.MinSize()
-	if size <= maxWhole || (complete && size <= chunk) {
-		return false
-	}
-	// The next master needs the whole text of a script.
-	return command.LeavesOf(&c.request) != command.Script || (!complete && size > int64(l.options.MaxPending))
-}
-
-// next makes room for the next command.
+// next resets the parser for the next command.
 func (c *client) next() { c.request = wire.Request{} }
 
 // finish closes the connection with a last text, once all commands are answered.
@@ -62,13 +52,13 @@ func (c *client) finish(text string) {
 	c.next()
 }
 
-// route sends one complete command on, and reports false if it has to wait.
+// route forwards one complete command, and reports false if it has to wait.
 func (c *client) route(l *loop, data []byte) bool {
 	if c.pending != nil && c.busy() {
 		c.block(l)
 		return false
 	}
-	if c.subscriberMove.mark != "" {
+	if c.subscriberMove.channel != "" {
 		c.block(l)
 		return false
 	}
@@ -102,7 +92,7 @@ func (c *client) probe(l *loop) bool {
 	}
 	if ops := &c.own.ops; ops.count == 0 || ops.at(ops.count-1).kind != opProbe {
 		c.own.push(command.Probe, op{client: c, kind: opProbe})
-		l.dirtied(c.own)
+		l.markDirty(c.own)
 	}
 	c.block(l)
 	return false
@@ -114,9 +104,9 @@ func (c *client) forward(l *loop, data []byte, i command.Intent) bool {
 	if u == nil {
 		return false
 	}
-	if c.carried != nil {
-		u.push(c.carried, op{client: c, kind: opIgnore})
-		c.carried = nil
+	if c.asking != nil {
+		u.push(c.asking, op{client: c, kind: opIgnore})
+		c.asking = nil
 	}
 	if i.Opaque {
 		u.out.bytes = append(u.out.bytes, data...)
@@ -129,9 +119,9 @@ func (c *client) forward(l *loop, data []byte, i command.Intent) bool {
 			return false
 		}
 		if c.batch != nil {
-			c.batch.answer(c.batch.send(), []byte(errForgotten))
+			c.batch.answer(c.batch.send(), []byte(errWaitUnknown))
 		} else {
-			c.send(l, []byte(errForgotten))
+			c.send(l, []byte(errWaitUnknown))
 		}
 		return true
 	}
@@ -141,11 +131,11 @@ func (c *client) forward(l *loop, data []byte, i command.Intent) bool {
 	return true
 }
 
-// errForgotten answers a WAIT for writes whose connection is gone.
-const errForgotten = "-NOREPLICAS the connection to the master changed since the last write: nobody can tell how many replicas have it\r\n"
+// errWaitUnknown answers a WAIT for writes whose connection is gone.
+const errWaitUnknown = "-NOREPLICAS the connection to the master changed since the last write: nobody can tell how many replicas have it\r\n"
 
 func (c *client) op(i command.Intent) op {
-	o := op{client: c, note: i.Note, traits: i.Traits, multi: i.Multi, queued: i.Queued, watch: c.session.Watches(), void: i.Void, muted: c.muted > 0, leaves: command.LeavesOf(&c.request)}
+	o := op{client: c, note: i.Note, traits: i.Traits, multi: i.Multi, queued: i.Queued, watch: c.session.Watches(), void: i.Void, muted: c.muted > 0, effect: command.EffectOf(&c.request)}
 	if o.muted {
 		c.muted--
 	}
@@ -155,7 +145,7 @@ func (c *client) op(i command.Intent) op {
 	return o
 }
 
-// sent keeps account of a command that is on its way.
+// sent updates the session and the counters for a command that is on its way.
 func (c *client) sent(l *loop, u *upstream, i command.Intent) {
 	c.session.Sent(i)
 	if i.Reset {
@@ -172,26 +162,26 @@ func (c *client) sent(l *loop, u *upstream, i command.Intent) {
 	l.count.commands.Add(1)
 	switch {
 	case i.Traits&command.Reads == 0:
-	case l.isReplica(u.branch):
+	case l.isReplica(u.backend):
 		l.count.replicaReads.Add(1)
 	default:
 		l.count.masterReads.Add(1)
 	}
-	l.dirtied(u)
+	l.markDirty(u)
 }
 
 // destination returns the upstream for a command; nil if the command has to wait.
 func (c *client) destination(l *loop, i command.Intent, size int) *upstream {
-	if !c.branch.open() {
+	if !c.backend.open() {
 		c.wait(l)
 		return nil
 	}
 	u := c.choose(l, i)
 	switch {
-	case u == nil || (u.state != upstreamReady && !u.past):
+	case u == nil || (u.state != upstreamReady && !u.retired):
 		c.wait(l)
 		return nil
-	case u.past:
+	case u.retired:
 		c.block(l)
 		return nil
 	}
@@ -201,7 +191,7 @@ func (c *client) destination(l *loop, i command.Intent, size int) *upstream {
 		c.block(l)
 		return nil
 	}
-	if c.busy() && (c.session.Alone(i) || (c.branch.durable() && c.session.Opening(i))) {
+	if c.busy() && (c.session.Alone(i) || (c.backend.durable() && c.session.Opening(i))) {
 		c.block(l)
 		return nil
 	}
@@ -242,107 +232,14 @@ func (c *client) choose(l *loop, i command.Intent) *upstream {
 
 // attach connects an upstream of the client's own.
 func (c *client) attach(l *loop) {
-	b := c.branch
+	b := c.backend
 	if l.now.Before(b.retryAt) || (b.target.TLS != nil && b.opening >= maxOpening) {
 		return
 	}
-	u := &upstream{socket: socket{fd: -1}, branch: b, owner: c}
+	u := &upstream{socket: socket{fd: -1}, backend: b, owner: c}
 	if err := l.connect(u); err != nil {
 		l.unreachable(u, err)
 		return
 	}
 	c.own = u
-}
-
-// beginLong prepares to stream a command that is too long to be kept, from its first byte. It reports false if
-// the command has to wait, or has to be seen as a whole.
-func (c *client) beginLong(l *loop, data []byte) bool {
-	// It cannot be repeated, so the commands before it must not need that either.
-	if c.busy() {
-		c.block(l)
-		return false
-	}
-	if !c.probe(l) {
-		return false
-	}
-	i := c.session.Classify(l.table, &c.request)
-	if l.slots != nil && !c.beginByKey(l, data, i) {
-		return false
-	}
-	if l.replica != nil && !c.switchTo(l, l.only) {
-		return false
-	}
-	c.session.Own = true
-	u := c.destination(l, i, len(data))
-	if u == nil {
-		return false
-	}
-	if !i.Opaque {
-		o := c.op(i)
-		o.start = u.out.end()
-		u.ops.push(o)
-		c.inflight++
-		u.writing, c.streaming = true, true
-	}
-	c.sent(l, u, i)
-	c.session.Listening = false // a command that is streamed can't be parsed
-	c.next()
-	return true
-}
-
-// stream sends on bytes that are not kept, and reports whether there is room for more.
-func (c *client) stream(l *loop, data []byte) ([]byte, bool) {
-	if !c.streaming && !c.branch.open() {
-		c.wait(l)
-		return data, false
-	}
-	c.since = time.Time{}
-	u := c.own
-	if u.load() > l.options.MaxPending/2 {
-		u.full = true
-		c.block(l)
-		return data, false
-	}
-	n := len(data)
-	if c.streaming || c.branch.durable() {
-		var done bool
-		var err error
-		if n, done, err = c.request.Scan(data); err != nil {
-			c.abort(l)
-			c.finish("-ERR Protocol error: " + err.Error() + "\r\n")
-			return nil, false
-		}
-		if done {
-			c.streamed(l, u, n, data)
-			return data[n:], !c.closed
-		}
-	}
-	u.writeThrough(data[:n])
-	u.flush(l)
-	return nil, true
-}
-
-// abort closes the upstream of a command that is half sent, if there is one: it will not run.
-func (c *client) abort(l *loop) {
-	if !c.streaming {
-		return
-	}
-	c.own.close(l)
-	c.own, c.inflight, c.streaming = nil, 0, false
-}
-
-// streamed is called at the end of a command that was streamed.
-func (c *client) streamed(l *loop, u *upstream, n int, data []byte) {
-	// A stream of messages has no replies that could wait for replicas.
-	if c.session.Opaque && l.table[string(c.request.Name())].Traits&command.Writes != 0 {
-		c.closeBroken(l)
-		return
-	}
-	u.writeThrough(data[:n])
-	if c.streaming {
-		c.streaming, u.writing = false, false
-		u.ops.at(u.ops.count - 1).end = u.out.end()
-	}
-	c.next()
-	l.dirtied(u)
 }

@@ -4,11 +4,9 @@ package endpoint
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/cluster/slot"
 	"github.com/helm-valkey/helm-valkey/entrypoint/endpoint/command"
-	"github.com/helm-valkey/helm-valkey/entrypoint/endpoint/wire"
 	"github.com/helm-valkey/helm-valkey/entrypoint/resp"
 )
 
@@ -17,7 +15,7 @@ import (
 
 // slots is what a loop knows of the slots.
 type slots struct {
-	// owners are the indexes of branches. A slot without a master belongs to the first branch,
+	// owners are the indexes of backends. A slot without a master belongs to the first backend,
 	// which is never pointed to a server.
 	owners     [slot.Count]uint16
 	unresolved map[int]movedSlot
@@ -26,7 +24,7 @@ type slots struct {
 
 // movedSlot is a slot that moved to an unknown master.
 type movedSlot struct {
-	from *branch
+	from *backend
 	to   string // as servers name it
 }
 
@@ -36,14 +34,14 @@ func (e *Endpoint) Assign(masters *[slot.Count]*Master) {
 	var owners [slot.Count]uint16
 	for s, m := range masters {
 		if m != nil {
-			owners[s] = uint16(m.branches[0].index)
+			owners[s] = uint16(m.backends[0].index)
 		}
 	}
 	for _, l := range e.loops {
 		l.post(func() {
 			l.slots = &slots{owners: owners, unresolved: map[int]movedSlot{}}
 			l.moves++
-			for _, b := range l.branches {
+			for _, b := range l.backends {
 				b.slotMissed = false
 			}
 			l.wake()
@@ -51,8 +49,8 @@ func (e *Endpoint) Assign(masters *[slot.Count]*Master) {
 	}
 }
 
-// owner returns the branch of a slot.
-func (l *loop) owner(s int) *branch { return l.branches[l.slots.owners[s]] }
+// owner returns the backend of a slot.
+func (l *loop) owner(s int) *backend { return l.backends[l.slots.owners[s]] }
 
 // shards returns the first slot of each shard, in order: all endpoints count the same.
 func (s *slots) shards() []int {
@@ -68,29 +66,29 @@ func (s *slots) shards() []int {
 	return s.ordered
 }
 
-// nearestMaster returns the branch for commands that any master can run.
-func (l *loop) nearestMaster() *branch {
-	best := l.only
+// nearestMaster returns the backend for commands that any master can run.
+func (l *loop) nearestMaster() *backend {
+	best := l.defaultBackend
 	for _, s := range l.slots.shards() {
 		b := l.owner(s)
-		if b.open() && (best == l.only || b.target.Network == "unix") {
+		if b.open() && (best == l.defaultBackend || b.target.Network == "unix") {
 			best = b
 		}
 	}
 	return best
 }
 
-// masterLink is what a client has at one master.
+// masterLink holds a client's connections to one master.
 type masterLink struct {
-	branch *branch
-	own    *upstream // only for this client
-	wrote  *upstream // where its last write was sent
+	backend *backend
+	own     *upstream // only for this client
+	wrote   *upstream // where its last write was sent
 }
 
-// switchTo makes a branch the one to which the client's next command goes. It reports false if
+// switchTo makes a backend the one to which the client's next command goes. It reports false if
 // others are under way elsewhere.
-func (c *client) switchTo(l *loop, to *branch) bool {
-	if to == c.branch {
+func (c *client) switchTo(l *loop, to *backend) bool {
+	if to == c.backend {
 		return true
 	}
 	if c.busy() {
@@ -101,15 +99,15 @@ func (c *client) switchTo(l *loop, to *branch) bool {
 	return true
 }
 
-func (c *client) setMaster(to *branch) {
-	if to == c.branch {
+func (c *client) setMaster(to *backend) {
+	if to == c.backend {
 		return
 	}
 	if c.own != nil || c.wrote != nil {
 		c.others = append(c.others, c.masterLink)
 	}
-	c.masterLink = masterLink{branch: to}
-	if at := slices.IndexFunc(c.others, func(s masterLink) bool { return s.branch == to }); at >= 0 {
+	c.masterLink = masterLink{backend: to}
+	if at := slices.IndexFunc(c.others, func(s masterLink) bool { return s.backend == to }); at >= 0 {
 		c.masterLink = c.others[at]
 		c.others = slices.Delete(c.others, at, at+1)
 	}
@@ -191,7 +189,7 @@ func (c *client) routeByKey(l *loop, data []byte, i command.Intent) bool {
 			c.block(l)
 			return false
 		}
-		c.send(l, []byte(errSilent))
+		c.send(l, []byte(errClientReply))
 		return true
 	}
 	free := c.canSwitch()
@@ -219,7 +217,7 @@ func (c *client) beginByKey(l *loop, data []byte, i command.Intent) bool {
 // canSwitch reports whether the next command may go to any master.
 func (c *client) canSwitch() bool { return !c.session.Pinned() || c.keyless }
 
-// switchToShard turns the client to the master of a command. It reports false if the command has to wait.
+// switchToShard selects the master of a command. It reports false if the command has to wait.
 func (c *client) switchToShard(l *loop, data []byte, i command.Intent) bool {
 	if !c.session.Multi {
 		c.keyless = false
@@ -233,14 +231,14 @@ func (c *client) switchToShard(l *loop, data []byte, i command.Intent) bool {
 		return c.moveTransaction(l, l.owner(slot.Of(key)))
 	case ok:
 		to := l.owner(slot.Of(key))
-		if to != c.branch && c.busy() && (c.batch != nil || c.joinBatch(l, i)) {
+		if to != c.backend && c.busy() && (c.batch != nil || c.joinBatch(l, i)) {
 			c.setMaster(to)
 		}
 		return c.switchTo(l, to)
-	case c.keyless, c.busy() && c.branch.open():
+	case c.keyless, c.busy() && c.backend.open():
 		return true
-	case c.muted > 0 && c.home != nil && c.home.open():
-		return c.switchTo(l, c.home)
+	case c.muted > 0 && c.restartAt != nil && c.restartAt.open():
+		return c.switchTo(l, c.restartAt)
 	default:
 		return c.switchTo(l, l.nearestMaster())
 	}
@@ -278,7 +276,7 @@ func (c *client) split(l *loop, data []byte, about command.Command) bool {
 func (c *client) writtenShards(l *loop) (shards []int) {
 	for _, s := range l.slots.shards() {
 		b := l.owner(s)
-		if (c.branch == b && c.wrote != nil) || slices.ContainsFunc(c.others, func(s masterLink) bool { return s.branch == b && s.wrote != nil }) {
+		if (c.backend == b && c.wrote != nil) || slices.ContainsFunc(c.others, func(s masterLink) bool { return s.backend == b && s.wrote != nil }) {
 			shards = append(shards, s)
 		}
 	}
@@ -288,8 +286,8 @@ func (c *client) writtenShards(l *loop) (shards []int) {
 // A transaction begins at any master, and goes on at that of its first key.
 
 // moveTransaction takes an open transaction without a key to another master.
-func (c *client) moveTransaction(l *loop, to *branch) bool {
-	if to != c.branch && !c.transaction.lost {
+func (c *client) moveTransaction(l *loop, to *backend) bool {
+	if to != c.backend && !c.transaction.lost {
 		switch {
 		case c.busy():
 			c.block(l)
@@ -298,7 +296,7 @@ func (c *client) moveTransaction(l *loop, to *branch) bool {
 			c.wait(l)
 			return false
 		}
-		c.home = to
+		c.restartAt = to
 		c.restart(l)
 		c.block(l)
 		return false
@@ -313,136 +311,3 @@ const (
 	misplaced    = "msetex"
 	errMisplaced = "MSETEX (not available in a release with several shards)"
 )
-
-// A server that has lost a slot names the new master.
-
-// redirection says where a command that a server refused is to be sent.
-type redirection struct {
-	known bool
-	slot  int     // -1: the same as before, after a pause
-	once  *branch // has to be asked to run it; nil: the owner of the slot runs it
-}
-
-const (
-	// Without replies nobody would know that a server has refused a write for another shard.
-	errSilent    = "-ERR CLIENT REPLY is not available in a release with several shards\r\n"
-	errDatabase  = "-ERR DB index is out of range: this release has shards, which have one database unless cluster-databases is set\r\n"
-	errCrossSlot = "-CROSSSLOT Keys in request don't hash to the same slot\r\n"
-	errElsewhere = "-TRYAGAIN the key is moving to another shard: the command was not run\r\n"
-)
-
-// redirect parses the errors by which a server in cluster mode redirects a command.
-func (l *loop) redirect(u *upstream, o *op, line []byte) (r command.Redirect, ok bool) {
-	if l.slots == nil {
-		return r, false
-	}
-	r, ok = command.Redirected(line)
-	return r, ok && (r.Slot < 0 || !o.traits.Scripted() || o.multi || l.matchesSlot(u.kept(o), r.Slot))
-}
-
-// redirected decides what becomes of the errors of a server in cluster mode. It reports false for others.
-func (u *upstream) redirected(l *loop, o *op, line []byte, d *delivery) bool {
-	r, ok := l.redirect(u, o, line)
-	if !ok {
-		return false
-	}
-	c := o.client
-	foreign := r.Slot >= 0 && l.owner(r.Slot) != u.branch && l.owner(r.Slot) != l.only
-	d.to = redirection{known: true, slot: r.Slot}
-	switch {
-	case r.Once, o.traits.Scripted(): // a script may have said so: other commands stay with their masters
-		if d.to.once = l.announced(r.Address); d.to.once == nil {
-			d.to.slot = -1
-		}
-	case r.Slot >= 0 && l.owner(r.Slot) == u.branch && !u.past:
-		l.moved(u.branch, r.Slot, r.Address)
-	}
-	pinned := c.session.Pinned() || o.multi || o.watch
-	tied := o.multi || o.watch || c.session.Fixed() // … and not by a later command
-	again := o.multi && r.Slot >= 0 && o.repeatable() && c.mayRetry(l)
-	switch {
-	case c.closed:
-	case tied && foreign && (!again || c.moves == l.moves): // no slot has moved since the client sent it
-		d.instead = []byte(errCrossSlot)
-	case again:
-		d.refused, d.to = true, redirection{}
-	case pinned && (r.Slot >= 0 || o.multi || c.session.Multi), o.note.Watches() && c.inflight > 1:
-		c.closeBroken(l) // what follows must not run without this command
-	case !o.repeatable(), !c.mayRetry(l):
-		d.instead = []byte(errElsewhere)
-	default:
-		d.refused = true
-	}
-	return true
-}
-
-// matchesSlot reports whether a server may have refused a command for this slot. Scripts can answer
-// anything.
-func (l *loop) matchesSlot(data []byte, s int) bool {
-	var r wire.Request
-	_, _, _ = r.Scan(data)
-	_, known := l.table[string(r.Name())]
-	return !known || l.slotOf(data) == s
-}
-
-// slotOf returns the slot of a command; -1 if it has no key.
-func (l *loop) slotOf(data []byte) int {
-	var r wire.Request
-	if _, done, err := r.Scan(data); err != nil || !done {
-		return -1
-	}
-	key, ok := l.table[string(r.Name())].Key(data)
-	if !ok {
-		return -1
-	}
-	return slot.Of(key)
-}
-
-// announced returns the branch to a master that servers name so; nil: it is unknown.
-func (l *loop) announced(address string) *branch {
-	var alike []*branch
-	for _, b := range l.branches {
-		switch {
-		case b.target.Announced == "":
-		case b.target.Announced == address:
-			return b
-		case hostOf(b.target.Announced) == hostOf(address):
-			alike = append(alike, b)
-		}
-	}
-	if len(alike) == 1 {
-		return alike[0]
-	}
-	return nil
-}
-
-func hostOf(address string) string { return address[:max(0, strings.LastIndexByte(address, ':'))] }
-
-// moved is called when a server says that another has a slot now. If that is unknown, the slot's
-// commands wait.
-func (l *loop) moved(from *branch, s int, address string) {
-	to := l.announced(address)
-	if to == nil || to == from {
-		to = l.only
-		l.slots.unresolved[s] = movedSlot{from, address}
-		if !from.slotMissed {
-			from.slotMissed = true
-			l.options.OnRefused()
-		}
-	}
-	l.slots.owners[s], l.slots.ordered = uint16(to.index), nil
-	l.moves++
-}
-
-// resolve ends the wait for slots that moved to a master which is known now. Those that left this
-// one are tried there again.
-func (s *slots) resolve(b *branch) {
-	b.slotMissed = false
-	b.loop.moves++
-	for at, stray := range s.unresolved {
-		if stray.from == b || b.loop.announced(stray.to) == b {
-			s.owners[at], s.ordered = uint16(b.index), nil
-			delete(s.unresolved, at)
-		}
-	}
-}

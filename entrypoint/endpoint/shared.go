@@ -16,7 +16,7 @@ type pool struct {
 	guests  bool         // its clients have not logged in
 	refused time.Time    // when a master first asked them for a password
 	stay    time.Time    // those that connected before may go on without one
-	masters []poolMaster // by the index of their branch
+	masters []poolMaster // by the index of their backend
 	clients int
 }
 
@@ -90,8 +90,8 @@ func (p *pool) idle() bool {
 
 // upstreams yields all that the pool has.
 func (p *pool) upstreams(yield func(*upstream) bool) {
-	for _, line := range p.masters {
-		for _, u := range line.up {
+	for _, m := range p.masters {
+		for _, u := range m.up {
 			if u != nil && !yield(u) {
 				return
 			}
@@ -105,33 +105,33 @@ const maxTrust = time.Second
 
 // upstream returns the one for a client's command. If there is none, usable reports whether to wait for it.
 func (p *pool) upstream(l *loop, c *client, t command.Traits) (u *upstream, usable bool) {
-	b, class := c.branch, 0
+	b, class := c.backend, 0
 	if b.durable() && t&command.Writes == 0 {
 		class = 1
 	}
 	for len(p.masters) <= b.index {
 		p.masters = append(p.masters, poolMaster{})
 	}
-	line := &p.masters[b.index]
-	if u = line.up[class]; u != nil {
+	m := &p.masters[b.index]
+	if u = m.up[class]; u != nil {
 		if u.state == upstreamReady && !c.session.LoggedIn() && c.born.Sub(u.since) > maxTrust {
 			u.since = c.born
-			_ = l.connect(&upstream{socket: socket{fd: -1}, branch: b, pool: p}) // if it fails, the next client tries again
+			_ = l.connect(&upstream{socket: socket{fd: -1}, backend: b, pool: p}) // if it fails, the next client tries again
 		}
 		return u, true
 	}
-	if l.now.Before(line.refusedUntil) {
+	if l.now.Before(m.refusedUntil) {
 		return nil, false
 	}
 	if l.now.Before(b.retryAt) {
 		return nil, true
 	}
-	u = &upstream{socket: socket{fd: -1}, branch: b, pool: p}
+	u = &upstream{socket: socket{fd: -1}, backend: b, pool: p}
 	if err := l.connect(u); err != nil {
 		l.unreachable(u, err)
 		return nil, true
 	}
-	line.up[class] = u
+	m.up[class] = u
 	l.shared++
 	return u, true
 }
@@ -140,10 +140,10 @@ func (p *pool) upstream(l *loop, c *client, t command.Traits) (u *upstream, usab
 const passwordRollout = 5 * time.Minute
 
 // loginRefused stops using a master that refuses the login, even over connections for which it accepted it before.
-func (p *pool) loginRefused(l *loop, b *branch) {
-	line := &p.masters[b.index]
-	line.refusedUntil = l.now.Add(loginPause)
-	for _, u := range line.up {
+func (p *pool) loginRefused(l *loop, b *backend) {
+	m := &p.masters[b.index]
+	m.refusedUntil = l.now.Add(loginPause)
+	for _, u := range m.up {
 		if u != nil {
 			u.until = time.Duration(b.master.until.Load())
 			u.retire(l)
@@ -151,10 +151,10 @@ func (p *pool) loginRefused(l *loop, b *branch) {
 	}
 	if p.guests {
 		if l.now.Sub(p.refused) > passwordRollout {
-			p.refused, p.stay = l.now, line.accepted.Add(maxTrust)
+			p.refused, p.stay = l.now, m.accepted.Add(maxTrust)
 		}
 		l.logInGuests(p.stay)
-		line.accepted = time.Time{}
+		m.accepted = time.Time{}
 	}
 	l.wake()
 }
@@ -172,14 +172,14 @@ func (l *loop) logInGuests(before time.Time) {
 
 // remove removes an upstream, so that the next command gets another.
 func (p *pool) remove(u *upstream) {
-	if u.branch.index >= len(p.masters) {
+	if u.backend.index >= len(p.masters) {
 		return
 	}
-	up := &p.masters[u.branch.index].up
+	up := &p.masters[u.backend.index].up
 	for i := range up {
 		if up[i] == u {
 			up[i] = nil
-			u.branch.loop.shared--
+			u.backend.loop.shared--
 		}
 	}
 }
@@ -266,7 +266,7 @@ func (c *client) resumeUpstreams(l *loop) {
 			continue
 		}
 		u.stalled = false
-		if u.past {
+		if u.retired {
 			u.deadline = l.now.Add(l.options.HoldTimeout)
 		}
 		l.resume = append(l.resume, u)

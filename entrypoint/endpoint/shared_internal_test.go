@@ -16,7 +16,7 @@ import (
 func TestSharedUpstreamIsFoundWithoutAllocations(t *testing.T) {
 	l := &loop{options: &Options{}}
 	c := &client{born: time.Now()}
-	c.branch = &branch{loop: l}
+	c.backend = &backend{loop: l}
 	login := []byte(command.DefaultLogin(strings.Repeat("secret", 10)))
 	_, _, err := c.request.Scan(login)
 	require.NoError(t, err)
@@ -34,9 +34,9 @@ func TestWhoCameBeforeThePasswordStays(t *testing.T) {
 		now: now, clients: map[*client]struct{}{early: {}, between: {}},
 	}
 	guests := &pool{guests: true, masters: []poolMaster{{accepted: now}, {accepted: now.Add(time.Minute)}}}
-	guests.loginRefused(l, &branch{index: 0})
+	guests.loginRefused(l, &backend{index: 0})
 	l.now = now.Add(time.Minute)
-	guests.loginRefused(l, &branch{index: 1})
+	guests.loginRefused(l, &backend{index: 1})
 	require.True(t, early.session.LoggedIn())
 	require.False(t, between.session.LoggedIn())
 }

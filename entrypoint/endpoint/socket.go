@@ -88,9 +88,9 @@ type encryption struct {
 	failed   syscall.Errno // why nothing can be sent any more
 
 	// Only during the handshake.
-	ready chan struct{} // the socket had an event; nil: the handshake is complete
-	turns chan struct{} // holds a place while this handshake computes
-	waits atomic.Int64  // since when it waits for the other side; 0: it does not
+	ready     chan struct{} // the socket had an event; nil: the handshake is complete
+	semaphore chan struct{} // holds a place while this handshake computes
+	waits     atomic.Int64  // since when it waits for the other side; 0: it does not
 }
 
 // maxRecord is how much crypto/tls puts into one record.

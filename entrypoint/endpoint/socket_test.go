@@ -39,9 +39,9 @@ func TestWhatArrivesWasReported(t *testing.T) {
 			conn.Close()
 			arrived <- got
 		}()
-		e := &encryption{fd: pair[0], ready: make(chan struct{}, 1), turns: make(chan struct{}, 1)}
+		e := &encryption{fd: pair[0], ready: make(chan struct{}, 1), semaphore: make(chan struct{}, 1)}
 		e.conn = tls.Client(e, &tls.Config{InsecureSkipVerify: true})
-		e.turns <- struct{}{}
+		e.semaphore <- struct{}{}
 		shaken := make(chan error)
 		go func() { shaken <- e.conn.Handshake() }()
 		for err = errBusy; err == errBusy; {

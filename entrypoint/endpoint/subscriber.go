@@ -19,11 +19,11 @@ import (
 
 // subscriberMove takes a subscriber to the next master.
 type subscriberMove struct {
-	mark       string    // the channel of the mark; "": the client stays where it is
-	subscribed bool      // the former master has the subscription to that
+	channel    string    // where the mark is published; "": the client is not moving
+	subscribed bool      // the client is subscribed to that channel at the former master
 	next       *upstream // to the next master
-	token      string    // the mark of that connection
-	marked     bool      // … has come from the former master
+	mark       string    // the message that was published over next
+	received   bool      // the former master has delivered the mark
 }
 
 // moveSubscriber takes a subscriber one step further to the next master, and reports false if it can't go there.
@@ -34,18 +34,18 @@ func (c *client) moveSubscriber(l *loop, u *upstream) bool {
 		return false
 	case u.ops.count > 0:
 		return true // the reply says whether it still listens
-	case s.mark == "":
-		s.mark = command.MoveChannel + rand.Text()
-		u.out.bytes = resp.Append(u.out.bytes, "SUBSCRIBE", s.mark)
-		l.dirtied(u)
-	case s.subscribed && s.next == nil && !l.now.Before(c.branch.retryAt):
-		next := &upstream{socket: socket{fd: -1}, branch: c.branch, owner: c}
+	case s.channel == "":
+		s.channel = command.MoveChannel + rand.Text()
+		u.out.bytes = resp.Append(u.out.bytes, "SUBSCRIBE", s.channel)
+		l.markDirty(u)
+	case s.subscribed && s.next == nil && !l.now.Before(c.backend.retryAt):
+		next := &upstream{socket: socket{fd: -1}, backend: c.backend, owner: c}
 		if err := l.connect(next); err != nil {
 			l.unreachable(next, err)
 			c.wait(l)
 			return true
 		}
-		s.next, s.token = next, rand.Text()
+		s.next, s.mark = next, rand.Text()
 	}
 	return true
 }
@@ -53,15 +53,15 @@ func (c *client) moveSubscriber(l *loop, u *upstream) bool {
 // receiveMark handles a message about the mark, and reports false for others. More may follow it in the data.
 func (c *client) receiveMark(l *loop, u *upstream, data []byte) bool {
 	s := &c.subscriberMove
-	if s.mark == "" || u != c.own {
+	if s.channel == "" || u != c.own {
 		return false
 	}
 	n, _, _ := new(wire.Reply).Scan(data)
-	if !bytes.Contains(data[:n], []byte(s.mark)) {
+	if !bytes.Contains(data[:n], []byte(s.channel)) {
 		return false
 	}
-	s.marked, s.subscribed = s.next != nil && bytes.Contains(data[:n], []byte(s.token)), true
-	l.again(c)
+	s.received, s.subscribed = s.next != nil && bytes.Contains(data[:n], []byte(s.mark)), true
+	l.schedule(c)
 	return true
 }
 
@@ -72,13 +72,13 @@ func (c *client) subscriberMoved(l *loop) {
 	c.own.close(l)
 	c.own = next
 	l.resume = append(l.resume, next)
-	l.again(c)
+	l.schedule(c)
 }
 
 // subscribe returns the commands by which a subscriber goes on at the next master.
 func (c *client) subscribe() [][]byte {
 	// The mark comes first: the client may be subscribed to a pattern that matches it.
-	commands := [][]byte{resp.Append(nil, "MULTI"), resp.Append(nil, "PUBLISH", c.subscriberMove.mark, c.subscriberMove.token)}
+	commands := [][]byte{resp.Append(nil, "MULTI"), resp.Append(nil, "PUBLISH", c.subscriberMove.channel, c.subscriberMove.mark)}
 	commands = append(commands, c.session.Subscriptions.Commands()...)
 	return append(commands, resp.Append(nil, "EXEC"))
 }

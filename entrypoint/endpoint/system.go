@@ -216,28 +216,28 @@ func (w *waiter) close() { w.file.Close() }
 
 // poll sleeps in the kernel without telling Go's scheduler, which would take the loop's place and give it back each time.
 // Serve makes room for that. To stop the world, Go interrupts the call with a signal.
-func (w *waiter) poll(patience time.Duration) (int, error) {
+func (w *waiter) poll(timeout time.Duration) (int, error) {
 	n, _, errno := syscall.RawSyscall6(syscall.SYS_EPOLL_PWAIT, uintptr(w.epoll), uintptr(unsafe.Pointer(unsafe.SliceData(w.events))),
-		uintptr(len(w.events)), uintptr(patience/time.Millisecond), 0, 0)
+		uintptr(len(w.events)), uintptr(timeout/time.Millisecond), 0, 0)
 	if errno != 0 {
 		return 0, errno
 	}
 	return int(n), nil
 }
 
-// wait returns the events, after patience at the latest. It wakes fastest from a sleep in the
+// wait returns the events, after timeout at the latest. It wakes fastest from a sleep in the
 // kernel, but each such sleep keeps Go's scheduler busy for 10 ms, too much for an idle
 // process. At rest it is parked like any goroutine instead.
-func (w *waiter) wait(patience time.Duration, rest bool) ([]syscall.EpollEvent, error) {
+func (w *waiter) wait(timeout time.Duration, rest bool) ([]syscall.EpollEvent, error) {
 	var n int
 	var err error
 	switch {
-	case !rest || patience == 0:
-		n, err = w.poll(min(patience, restAfter))
+	case !rest || timeout == 0:
+		n, err = w.poll(min(timeout, restAfter))
 	default:
 		var deadline time.Time
-		if patience != forever {
-			deadline = time.Now().Add(patience)
+		if timeout != forever {
+			deadline = time.Now().Add(timeout)
 		}
 		if err := w.file.SetReadDeadline(deadline); err != nil {
 			return nil, fmt.Errorf("wait for events: %w", err)

@@ -21,8 +21,8 @@ func TestWaiter(t *testing.T) {
 			defer syscall.Close(fd)
 			require.NoError(t, registerReadable(w.epoll, fd))
 			signal := func() { _, _ = syscall.Write(fd, []byte{1, 0, 0, 0, 0, 0, 0, 0}) }
-			heard := func(patience time.Duration) bool {
-				events, err := w.wait(patience, rest)
+			heard := func(timeout time.Duration) bool {
+				events, err := w.wait(timeout, rest)
 				require.NoError(t, err)
 				if len(events) == 0 {
 					return false

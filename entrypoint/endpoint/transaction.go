@@ -43,13 +43,13 @@ func (c *client) restart(l *loop) {
 	if t.count == 0 {
 		return
 	}
-	if c.own != nil && !c.own.past {
+	if c.own != nil && !c.own.retired {
 		c.own.push([]byte("DISCARD\r\n"), op{client: c, kind: opDrop})
-		l.dirtied(c.own)
+		l.markDirty(c.own)
 	}
 	c.replay = append(t.commands, c.replay...)
 	c.muted += t.count
 	c.transaction = transaction{}
 	c.session.Restart()
-	l.again(c)
+	l.schedule(c)
 }

@@ -31,7 +31,7 @@ type pendingLogin struct {
 func (c *client) expectLogin(l *loop) {
 	if c.pending == nil && !c.session.Certified && !l.options.Guests() {
 		c.pending = l.logins.PushBack(&pendingLogin{c, l.now})
-		l.loginWeight += c.weight
+		l.loginUsed += c.used
 	}
 }
 
@@ -39,7 +39,7 @@ func (c *client) expectLogin(l *loop) {
 func (c *client) endLogin(l *loop) {
 	if c.pending != nil {
 		l.logins.Remove(c.pending)
-		l.loginWeight -= c.weight
+		l.loginUsed -= c.used
 		c.pending = nil
 	}
 }

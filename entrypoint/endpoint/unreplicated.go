@@ -14,15 +14,15 @@ const maxScripts = 10_000
 
 var scriptSeed = maphash.MakeSeed()
 
-// reportUnreplicated tells the owner what a command has left on its server alone.
+// reportUnreplicated tells the owner about an effect of a command that is not replicated.
 func (l *loop) reportUnreplicated(o *op, data, reply []byte) {
 	denied := bytes.HasPrefix(reply, []byte("-NO")) // NOPERM, NOAUTH
 	switch {
-	case o.leaves == command.Setting && reply[0] == '+' && !o.queued:
+	case o.effect == command.Setting && reply[0] == '+' && !o.queued:
 		for name, value := range command.Settings(data) {
 			l.options.OnSetting(name, value)
 		}
-	case o.leaves == command.Script && !denied:
+	case o.effect == command.Script && !denied:
 		text := command.ScriptOf(data)
 		id := maphash.Bytes(scriptSeed, text)
 		if _, known := l.scripts[id]; known || len(text) == 0 {

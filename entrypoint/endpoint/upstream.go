@@ -4,11 +4,7 @@ package endpoint
 
 import (
 	"bytes"
-	"crypto/tls"
-	"errors"
 	"fmt"
-	"net"
-	"slices"
 	"syscall"
 	"time"
 
@@ -29,7 +25,7 @@ const (
 // upstream is one connection to a master. It belongs to one client or to a pool.
 type upstream struct {
 	socket
-	branch   *branch
+	backend  *backend
 	state    upstreamState
 	owner    *client
 	pool     *pool
@@ -55,45 +51,9 @@ type upstream struct {
 	part     []byte // what has arrived of a long reply, on a shared upstream
 	delivery        // of the reply under way
 
-	past    bool          // gets no new commands: its server is a former master
-	until   time.Duration // when the lease of that master ends; 0: there was none
-	doubted uint64        // the last mark when the replica was connected or rejected a read; it is used again once it has a later one
-}
-
-// loginState is what the server has said to a login so far.
-type loginState struct {
-	denied bool
-	busy   bool // … for a reason that will pass
-	tried  int  // passwords of a certificate's user that were denied
-}
-
-const (
-	connectTimeout = time.Second
-	// maxOpening is how many clients may get an upstream of their own over TLS at the same time:
-	// more handshakes than the server manages in time would all fail.
-	maxOpening = 64
-	// warnPause is the time between two warnings about the same.
-	warnPause = 5 * time.Second
-)
-
-// connect begins a connection to the current target of the upstream's branch.
-func (l *loop) connect(u *upstream) error {
-	b := u.branch
-	fd, err := dialTarget(b.target)
-	if err != nil {
-		return err
-	}
-	if err := l.watch(fd, u); err != nil {
-		syscall.Close(fd)
-		return err
-	}
-	u.fd, u.epoch = fd, b.epoch
-	u.deadline = l.now.Add(connectTimeout)
-	l.timed[u] = struct{}{}
-	b.upstreams[u] = struct{}{}
-	b.opening++
-	l.count.upstreams.Add(1)
-	return nil
+	retired   bool          // gets no new commands: its server is a former master
+	until     time.Duration // when the lease of that master ends; 0: there was none
+	staleMark uint64        // the last mark when the replica was connected or rejected a read; it is used again once it has a later one
 }
 
 // event handles what epoll reports.
@@ -120,141 +80,6 @@ func (u *upstream) event(l *loop, events uint32) {
 	}
 }
 
-func (u *upstream) connected(l *loop, events uint32) bool {
-	if events&(syscall.EPOLLOUT|syscall.EPOLLERR|syscall.EPOLLHUP) == 0 {
-		return false
-	}
-	if err := socketError(u.fd); err != nil {
-		l.unreachable(u, err)
-		return false
-	}
-	config := u.branch.target.TLS
-	if config == nil {
-		u.logIn(l)
-		return true
-	}
-	u.state = upstreamHandshake
-	begin := func(conn net.Conn) *tls.Conn { return tls.Client(conn, config) }
-	if err := l.handshake(&u.socket, l.endpoint.masterTurns, begin, func(err error) { u.handshakeDone(l, err) }); err != nil {
-		l.unreachable(u, err)
-	}
-	return false
-}
-
-// handshakeDone is called after the TLS handshake.
-func (u *upstream) handshakeDone(l *loop, err error) {
-	switch {
-	case u.state == upstreamClosed:
-	case err != nil:
-		l.warn("the TLS handshake with the master failed", err)
-		l.unreachable(u, err)
-	default:
-		u.logIn(l)
-		// What the server sent meanwhile causes no event any more.
-		u.unread = true
-		l.resume = append(l.resume, u)
-	}
-}
-
-// logIn sends the login.
-func (u *upstream) logIn(l *loop) {
-	u.state = upstreamLogin
-	for _, command := range u.login(l) {
-		u.push(command, op{kind: opLogin})
-	}
-	l.dirtied(u)
-	if u.ops.count == 0 {
-		u.opened(l)
-	}
-}
-
-func (u *upstream) login(l *loop) [][]byte {
-	if u.owner != nil {
-		commands := u.owner.login(l, u.tried)
-		if u.isNext() {
-			commands = append(commands, u.owner.subscribe()...)
-		}
-		return commands
-	}
-	return u.pool.login
-}
-
-// opened wakes the clients that wait for the upstream.
-func (u *upstream) opened(l *loop) {
-	u.state, u.since = upstreamReady, l.now
-	if l.isReplica(u.branch) {
-		u.doubted = l.endpoint.marks.Next()
-	}
-	u.branch.opening--
-	delete(l.timed, u)
-	l.dirtied(u)
-	if u.owner != nil {
-		l.again(u.owner)
-		return
-	}
-	line := &u.pool.masters[u.branch.index]
-	line.accepted = l.now
-	if !slices.Contains(line.up[:], u) {
-		u.close(l) // it only had to find out whether the login is still accepted
-		return
-	}
-	l.wake()
-}
-
-// loginPause is how long a refused login is not tried again for the clients that share it.
-const loginPause = time.Second
-
-// retryPause is the time between two attempts to reach a master.
-const retryPause = 20 * time.Millisecond
-
-var errBusy = errors.New("the server accepts no login yet")
-
-// temporary reports whether an error has nothing to do with the login itself.
-func temporary(line []byte) bool {
-	for _, prefix := range [...]string{"-LOADING", "-MASTERDOWN", "-BUSY", "-ERR max"} {
-		if bytes.HasPrefix(line, []byte(prefix)) {
-			return true
-		}
-	}
-	return false
-}
-
-// loggedIn is called when the whole login has been answered.
-func (u *upstream) loggedIn(l *loop) {
-	u.out.trim(u.out.sent)
-	switch {
-	case !u.denied:
-		u.opened(l)
-	case u.busy:
-		l.unreachable(u, errBusy)
-	case u.owner != nil && l.isReplica(u.branch):
-		// The replica does not know this user yet: the master answers until the next write of the client.
-		u.owner.reading.written = never
-		u.owner.drop(l, u)
-		u.close(l)
-	case u.owner != nil && u.owner.retryLogin(l, u):
-	case u.owner != nil:
-		// The client's state cannot be restored.
-		u.owner.closeBroken(l)
-	default:
-		u.close(l)
-		u.pool.loginRefused(l, u.branch)
-	}
-}
-
-// unreachable gives up an upstream that was never ready. Its clients wait for another attempt
-// or another master.
-func (l *loop) unreachable(u *upstream, err error) {
-	l.options.Log.Debug("master not reached", "error", err)
-	owner := u.owner
-	u.close(l)
-	if owner != nil {
-		owner.drop(l, u)
-	}
-	u.branch.retryAt = l.now.Add(retryPause)
-	u.branch.master.notifyOwner(&u.branch.master.unreached)
-}
-
 // push adds a complete command.
 func (u *upstream) push(command []byte, o op) {
 	o.start = u.out.end()
@@ -269,7 +94,7 @@ func (u *upstream) load() int { return len(u.out.bytes) + u.ops.count*opSize }
 
 // writable reports whether anything may be sent now.
 func (u *upstream) writable() bool {
-	return (u.state == upstreamLogin || u.state == upstreamReady) && u.failed == nil && !u.branch.lapsed && u.branch.abandoning.Load() == 0
+	return (u.state == upstreamLogin || u.state == upstreamReady) && u.failed == nil && !u.backend.leaseExpired && u.backend.abandoning.Load() == 0
 }
 
 // writeThrough sends bytes that are never sent again. It copies only those that the socket does not take at once.
@@ -319,14 +144,14 @@ func (u *upstream) trim(l *loop) {
 		}
 	}
 	u.out.trim(keep)
-	u.rest(l)
+	u.shrink(l)
 	if u.owner != nil {
-		u.owner.weigh(l)
+		u.owner.account(l)
 	}
 	if u.full && u.load() < l.room(u)/2 {
 		u.full = false
 		if u.owner != nil {
-			l.again(u.owner)
+			l.schedule(u.owner)
 		} else {
 			l.wake()
 		}
@@ -335,7 +160,7 @@ func (u *upstream) trim(l *loop) {
 
 // expired reports whether the lease for a former master has run out. Messages to subscribers don't depend on it.
 func (u *upstream) expired() bool {
-	return u.past && u.until != 0 && clock.Now() >= u.until && (u.owner == nil || u.owner.subscriberMove.mark == "")
+	return u.retired && u.until != 0 && clock.Now() >= u.until && (u.owner == nil || u.owner.subscriberMove.channel == "")
 }
 
 // withhold keeps replies until the lease is renewed, for a limited time: their clients must not
@@ -343,9 +168,9 @@ func (u *upstream) expired() bool {
 func (u *upstream) withhold(l *loop, data []byte) {
 	u.withheld = bytes.Clone(data)
 	if u.owner != nil {
-		u.owner.weigh(l)
+		u.owner.account(l)
 	}
-	if !u.past {
+	if !u.retired {
 		u.deadline = l.now.Add(l.options.HoldTimeout)
 		l.timed[u] = struct{}{}
 	}
@@ -363,12 +188,12 @@ func (u *upstream) receive(l *loop) {
 				l.closeAndRetry(u, errExpired)
 				return
 			}
-			if u.branch.fenced(clock.Now()) || u.waitsForMark() {
+			if u.backend.fenced(clock.Now()) || u.waitsForMark() {
 				return
 			}
 			data := u.withheld
 			u.withheld = nil
-			if !u.past {
+			if !u.retired {
 				delete(l.timed, u)
 			}
 			u.deliver(l, data)
@@ -387,7 +212,7 @@ func (u *upstream) receive(l *loop) {
 			return
 		}
 		if errno != 0 || n == 0 {
-			l.lost(u, fmt.Errorf("receive: %w", ending(errno)))
+			l.lost(u, fmt.Errorf("receive: %w", readError(errno)))
 			return
 		}
 		if !more && !u.hangup && u.failed == nil {
@@ -397,7 +222,7 @@ func (u *upstream) receive(l *loop) {
 		case u.expired():
 			l.closeAndRetry(u, errExpired)
 			return
-		case u.branch.fenced(clock.Now()):
+		case u.backend.fenced(clock.Now()):
 			u.withhold(l, buffer[:kept+n])
 			return
 		}
@@ -416,12 +241,12 @@ func (u *upstream) close(l *loop) {
 		return // it never came to a socket
 	}
 	if opening {
-		u.branch.opening--
+		u.backend.opening--
 	}
 	l.unwatch(&u.socket)
 	delete(l.timed, u)
 	delete(l.large, u)
-	delete(u.branch.upstreams, u)
+	delete(u.backend.upstreams, u)
 	l.count.upstreams.Add(-1)
 	if u.pool != nil {
 		u.pool.remove(u)

@@ -48,7 +48,7 @@ func TestUnreplicated(t *testing.T) {
 		_, _, err := r.Scan(data)
 		require.NoError(t, err)
 		got := ""
-		switch LeavesOf(&r) {
+		switch EffectOf(&r) {
 		case Script:
 			got = string(ScriptOf(data))
 		case Setting:

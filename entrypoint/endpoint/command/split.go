@@ -35,9 +35,9 @@ var splitters = map[string]splitter{
 	"mset": byKey(2, first), "mget": splitMget,
 	"dbsize": everywhere(sum), "keys": everywhere(concat), "scan": splitScan, "randomkey": everywhere(anyKey),
 	"flushall": everywhere(first), "flushdb": everywhere(first),
-	"wait": everywhere(least), "waitaof": everywhere(least),
-	"script":   subcommands{"load": first, "flush": first, "exists": least, "kill": luckiest}.split,
-	"function": subcommands{"load": first, "delete": first, "flush": first, "restore": first, "kill": luckiest}.split,
+	"wait": everywhere(lowest), "waitaof": everywhere(lowest),
+	"script":   subcommands{"load": first, "flush": first, "exists": lowest, "kill": firstSuccess}.split,
+	"function": subcommands{"load": first, "delete": first, "flush": first, "restore": first, "kill": firstSuccess}.split,
 	"acl":      subcommands{"setuser": first, "deluser": first}.split,
 	"config":   subcommands{"set": first}.split,
 	"pubsub":   subcommands{"numsub": sum, "shardnumsub": sum, "numpat": sum, "channels": union, "shardchannels": union}.split,
@@ -93,7 +93,7 @@ func splitMget(args [][]byte, _ []int) *Split {
 		return nil
 	}
 	return &Split{parts, func(replies [][]byte) []byte {
-		if failure := failed(replies); failure != nil {
+		if failure := firstError(replies); failure != nil {
 			return failure
 		}
 		values := make([][]byte, len(places))
@@ -177,8 +177,8 @@ func splitScan(args [][]byte, shards []int) *Split {
 
 var errMerge = []byte("-ERR the shards gave replies that do not fit together\r\n")
 
-// failed returns the first error.
-func failed(replies [][]byte) []byte {
+// firstError returns the first error.
+func firstError(replies [][]byte) []byte {
 	for _, reply := range replies {
 		if reply[0] == '-' {
 			return reply
@@ -188,14 +188,14 @@ func failed(replies [][]byte) []byte {
 }
 
 func first(replies [][]byte) []byte {
-	if failure := failed(replies); failure != nil {
+	if failure := firstError(replies); failure != nil {
 		return failure
 	}
 	return replies[0]
 }
 
-// luckiest returns the first reply that is no error, if there is one.
-func luckiest(replies [][]byte) []byte {
+// firstSuccess returns the first reply that is no error, if there is one.
+func firstSuccess(replies [][]byte) []byte {
 	for _, reply := range replies {
 		if reply[0] != '-' {
 			return reply
@@ -205,7 +205,7 @@ func luckiest(replies [][]byte) []byte {
 }
 
 func sum(replies [][]byte) []byte {
-	if failure := failed(replies); failure != nil {
+	if failure := firstError(replies); failure != nil {
 		return failure
 	}
 	switch replies[0][0] {
@@ -222,9 +222,9 @@ func sum(replies [][]byte) []byte {
 	}
 }
 
-// least returns the lowest number, in arrays that of each place.
-func least(replies [][]byte) []byte {
-	if failure := failed(replies); failure != nil {
+// lowest returns the lowest number, in arrays that of each place.
+func lowest(replies [][]byte) []byte {
+	if failure := firstError(replies); failure != nil {
 		return failure
 	}
 	if replies[0][0] != '*' {
@@ -234,7 +234,7 @@ func least(replies [][]byte) []byte {
 		}
 		return number(lowest)
 	}
-	return places(replies, least)
+	return places(replies, lowest)
 }
 
 // places merges arrays of the same length, place by place.
@@ -257,7 +257,7 @@ func places(replies [][]byte, merge func([][]byte) []byte) []byte {
 }
 
 func concat(replies [][]byte) []byte {
-	if failure := failed(replies); failure != nil {
+	if failure := firstError(replies); failure != nil {
 		return failure
 	}
 	var all [][]byte
@@ -269,7 +269,7 @@ func concat(replies [][]byte) []byte {
 
 // union returns each element of several arrays once.
 func union(replies [][]byte) []byte {
-	if failure := failed(replies); failure != nil {
+	if failure := firstError(replies); failure != nil {
 		return failure
 	}
 	var all [][]byte
@@ -287,7 +287,7 @@ func union(replies [][]byte) []byte {
 
 // anyKey returns one of the keys that the shards have picked.
 func anyKey(replies [][]byte) []byte {
-	if failure := failed(replies); failure != nil {
+	if failure := firstError(replies); failure != nil {
 		return failure
 	}
 	keys := slices.DeleteFunc(slices.Clone(replies), func(reply []byte) bool { return reply[0] == '_' || reply[1] == '-' })

@@ -8,16 +8,16 @@ import (
 	"github.com/helm-valkey/helm-valkey/entrypoint/endpoint/wire"
 )
 
-// Leaves is what a command leaves on its server alone: replicas do not get it.
-type Leaves uint8
+// Effect is a change to a server that is not replicated.
+type Effect uint8
 
 const (
-	Script  Leaves = iota + 1 // the text of a script
+	Script  Effect = iota + 1 // the text of a script
 	Setting                   // of CONFIG SET
 )
 
-// LeavesOf returns what a command leaves; 0: nothing.
-func LeavesOf(r *wire.Request) Leaves {
+// EffectOf returns the effect of a command; 0: it has none.
+func EffectOf(r *wire.Request) Effect {
 	if r.Inline {
 		return 0 // there may be quotes
 	}
