@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"strconv"
-	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -69,6 +68,13 @@ func TestApplicationsNoticeNothing(t *testing.T) {
 				require.NoError(t, err)
 				require.Equal(t, "xE", setting.Array[1].Str)
 			}
+			release.Eventually(t, release.Patience, "the setting in the status", func() error {
+				status, err := r.Pods()[0].Status()
+				if err == nil && status.Configuration.Changed["notify-keyspace-events"] != "Ex" {
+					err = fmt.Errorf("the status has the settings %v", status.Configuration.Changed)
+				}
+				return err
+			})
 		})
 	}
 }
@@ -213,35 +219,42 @@ func jobs(r *release.Release, command []string, times int, happens func()) (last
 	return last
 }
 
-// Spring and others end sessions when the server says that their keys have expired. No such event is missed because mastership
-// moves meanwhile.
-func TestExpiredKeysAreToldWhileMastershipMoves(t *testing.T) {
+// Spring and others enable keyspace events once, and end sessions when the server says that their keys have expired. The next
+// master says so too: over the same connection after a planned stop, and over a new one after a crash.
+func TestExpiredKeysAreReportedByTheNextMaster(t *testing.T) {
 	t.Parallel()
 	r := release.Run(t, failover("safe"))
-	leader := r.WaitSettled()
-	stay := r.Others(leader)[0]
-	client, subscriber := stay.Connect(), stay.Connect()
-	_, err := client.Do(t.Context(), "CONFIG", "SET", "notify-keyspace-events", "Ex")
+	_, err := r.Others(r.WaitSettled())[0].Connect().Do(t.Context(), "CONFIG", "SET", "notify-keyspace-events", "Ex")
 	require.NoError(t, err)
-	_, err = subscriber.Do(t.Context(), "PSUBSCRIBE", "__keyevent@*__:expired")
-	require.NoError(t, err)
-	const sessions = 300
-	for n := range sessions {
-		_, err = client.Do(t.Context(), "SET", fmt.Sprint("session:", n), "x", "PX", strconv.Itoa(500+10*n))
+	subscribe := func(p *release.Pod) *resp.Conn {
+		conn := p.Connect()
+		_, err := conn.Do(t.Context(), "PSUBSCRIBE", "__keyevent@*__:expired")
 		require.NoError(t, err)
+		return conn
 	}
-	var replaced sync.WaitGroup
-	replaced.Go(leader.Replace)
-	defer replaced.Wait()
-	ended := map[string]int{}
-	for len(ended) < sessions {
-		ctx, cancel := context.WithTimeout(t.Context(), release.Patience)
-		message, err := subscriber.Receive(ctx)
-		cancel()
-		require.NoError(t, err, "%d of %d sessions have ended", len(ended), sessions)
-		ended[message.Array[3].Str]++
-	}
-	for session, times := range ended {
-		require.Equal(t, 1, times, session)
+	for round := range release.Few(1, 15) {
+		leader := r.WaitSettled()
+		stay := r.Others(leader)[0]
+		var subscriber *resp.Conn
+		if round%3 == 2 {
+			leader.KillServer()
+			r.WaitSettled()
+			subscriber = subscribe(stay)
+		} else {
+			subscriber = subscribe(stay)
+			leader.Replace()
+			r.WaitSettled()
+		}
+		client := stay.Connect()
+		for n := range 10 {
+			session := fmt.Sprint("session:", round, ":", n)
+			_, err = client.Do(t.Context(), "SET", session, "x", "PX", "1")
+			require.NoError(t, err)
+			ctx, cancel := context.WithTimeout(t.Context(), release.Patience)
+			message, err := subscriber.Receive(ctx)
+			cancel()
+			require.NoError(t, err, session)
+			require.Equal(t, session, message.Array[3].Str)
+		}
 	}
 }

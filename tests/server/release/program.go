@@ -74,7 +74,7 @@ func (r *Release) Program(names []string, name string, args ...string) *Program 
 	r.TB.Helper()
 	r.write("names", "127.0.0.1 localhost\n"+serviceAddress+" "+strings.Join(names, " ")+"\n")
 	p := &Program{command: exec.Command("/bin/sh", append([]string{"-c", `mount --bind "$0" /etc/hosts && exec "$@"`, filepath.Join(r.dir, "names"), name}, args...)...)}
-	p.command.SysProcAttr = &syscall.SysProcAttr{Unshareflags: syscall.CLONE_NEWNS, Pdeathsig: syscall.SIGKILL}
+	p.command.SysProcAttr = &syscall.SysProcAttr{Unshareflags: syscall.CLONE_NEWNS, Pdeathsig: syscall.SIGKILL, Setpgid: true}
 	p.command.Stderr = &p.said
 	in, err := p.command.StdinPipe()
 	require.NoError(r.TB, err)
@@ -89,15 +89,19 @@ func (r *Release) Program(names []string, name string, args ...string) *Program 
 // Said is what the program wrote to standard error, and its answers that are errors.
 func (p *Program) Said() string { return p.said.String() }
 
-// Close ends the program.
+// Close ends the program and its workers. They share its output, so Wait would not return without them.
 func (p *Program) Close() {
-	_ = p.command.Process.Kill()
-	_ = p.command.Wait()
+	if p.command.ProcessState == nil {
+		p.kill()
+		_ = p.command.Wait()
+	}
 }
+
+func (p *Program) kill() { _ = syscall.Kill(-p.command.Process.Pid, syscall.SIGKILL) }
 
 // Do has the program send a command. If the answer takes too long, the program is killed.
 func (p *Program) Do(ctx context.Context, args ...string) (string, error) {
-	defer context.AfterFunc(ctx, func() { _ = p.command.Process.Kill() })()
+	defer context.AfterFunc(ctx, p.kill)()
 	if _, err := fmt.Fprintln(p.in, strings.Join(args, " ")); err != nil {
 		return "", fmt.Errorf("%w: %s", err, p.Said())
 	}

@@ -37,8 +37,11 @@ type Status struct {
 		Replid string
 		Offset int64
 	}
-	Configuration struct{ Pending, Users []string }
-	Members       []struct {
+	Configuration struct {
+		Pending, Users []string
+		Changed        map[string]string
+	}
+	Members []struct {
 		Pod  string
 		Data bool
 	}
