@@ -99,7 +99,10 @@ func runUnit(t *testing.T, unit, address string) (passed []string, output []byte
 	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Minute)
 	defer cancel()
 	command := exec.CommandContext(ctx, "tclsh", "tests/test_helper.tcl", "--host", host, "--port", port,
-		"--baseport", strconv.FormatInt(ports, 10), "--durable", "--tags", "-slow", "--single", unit)
+		"--baseport", strconv.FormatInt(ports, 10), "--durable", "--tags", "-slow", "--single", unit,
+		// These fail at Valkey 9.1, and then a later test of their unit waits forever.
+		"--skiptest", "SWAPDB wants to wake blocked client, but the key already expired",
+		"--skiptest", "MULTI + LPUSH + EXPIRE + DEBUG SLEEP on blocked client, key already expired")
 	command.Dir, command.Env, command.WaitDelay = dir, append(os.Environ(), "TERM=dumb"), time.Second
 	command.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	command.Cancel = func() error { return syscall.Kill(-command.Process.Pid, syscall.SIGKILL) } // it starts a second process
