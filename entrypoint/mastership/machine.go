@@ -239,16 +239,18 @@ func (m *Machine) receive(e *Message) {
 // maxAhead is more terms than any pod ever misses. There must always be a next term.
 const maxAhead = 1 << 32
 
-// valid reports whether a message is plausible. A forged list could make this pod wait forever for pods that do not
-// exist. Up to half of a list may be gone for good since it was made: one of two pods.
+// valid reports whether a message is plausible. A forged list could make this pod wait forever for pods that do not exist.
+// But if the release was scaled down, most pods of a true list may be gone. It counts if it names the pod that sends it, or if
+// this pod has none.
 func (m *Machine) valid(e *Message) bool {
-	known := 0
+	own, known, sender := &m.record.Members, 0, false
 	for _, member := range e.Members.Pods {
-		p := m.peer(member.Pod)
-		known += count(member.Pod == m.config.Pod || m.record.Members.has(member.Pod) || p != nil && (p.Expected || p.Presence == Exists))
+		if p := m.peer(member.Pod); member.Pod == m.config.Pod || own.has(member.Pod) || p != nil && (p.Expected || p.Presence == Exists) {
+			known, sender = known+1, sender || member.Pod == e.From
+		}
 	}
 	latest := max(e.Term.Number, e.Promised.Number, e.Members.Term.Number)
-	return latest <= max(m.record.Promised.Number, m.record.Members.Term.Number)+maxAhead && 2*known >= len(e.Members.Pods)
+	return latest <= max(m.record.Promised.Number, own.Term.Number)+maxAhead && (2*known >= len(e.Members.Pods) || sender || len(own.Pods) == 0)
 }
 
 // send completes a message and adds it to the effects.

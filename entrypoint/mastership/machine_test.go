@@ -3,6 +3,7 @@ package mastership
 import (
 	"encoding/json"
 	"math"
+	"slices"
 	"testing"
 	"time"
 
@@ -333,6 +334,29 @@ func TestNotesLoss(t *testing.T) {
 			}
 			require.Equal(t, StateMaster, m.Status().State)
 			require.Equal(t, tt.want, m.Status().Loss)
+		})
+	}
+}
+
+// The release was scaled down to b and c, and the other pods are gone. Only c has the list that names them all.
+func TestListOfPodsThatAreGone(t *testing.T) {
+	const now = 2 * LeaseTime
+	for name, c := range map[string]struct {
+		own     Members
+		members string
+	}{
+		"this pod has lost its record": {members: "adefg"},
+		"it has an earlier list":       {own: three, members: "cdefg"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			m := prompt{New(Config{Pod: "b", Failover: true}, Record{ID: 1, Members: c.own}, 0)}
+			m.Step(now, Pods{{Name: "b", Expected: true, Presence: Exists}, {Name: "c", Expected: true, Presence: Exists}})
+			e := request(3, 100)
+			e.Members = Members{Version: Version{term(2, "a"), 1}}
+			for _, pod := range c.members {
+				e.Members.Pods = append(e.Members.Pods, Member{Pod: string(pod), ID: 1, Vote: true, Data: true})
+			}
+			require.True(t, slices.ContainsFunc(answers(m.Step(now, e), Vote), func(vote Message) bool { return vote.Granted }))
 		})
 	}
 }
