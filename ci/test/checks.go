@@ -66,12 +66,16 @@ func (s *suite) tidy(ctx context.Context) error {
 	return nil
 }
 
+const simulation = "./entrypoint/mastership/simulation"
+
 func (s *suite) unit(ctx context.Context) error {
 	return errors.Join(
 		// Under the race detector the simulation of elections would take an hour. Many tests wait for servers, so
 		// more of them run at once than there are processors. The stage helm runs those of the plugin.
 		s.goTest(ctx, ".", nil, "-race", "-short", "-skip", "TestFindsMistakes", "-parallel", "5", "-timeout", "10m", "./charts/...", "./entrypoint/..."),
-		s.goTest(ctx, ".", nil, "-timeout", "15m", "./schema/...", "./entrypoint/mastership/simulation"),
+		s.goTest(ctx, ".", nil, "-timeout", "5m", "./schema/..."),
+		// The short run above had new seeds. These are always the same, so a change is what makes them fail.
+		s.goTest(ctx, ".", nil, "-timeout", "20m", simulation, "-first", "1"),
 		s.goTest(ctx, "ci", nil, "-timeout", "5m", "./..."),
 	)
 }
@@ -94,6 +98,7 @@ func e2e(timeout time.Duration, flags ...string) func(*suite, context.Context) e
 // long runs every case of the tests of which other stages run a choice.
 func (s *suite) long(ctx context.Context) error {
 	return errors.Join(
+		s.goTest(ctx, ".", nil, "-timeout", "4h", "-run", "TestSchedules", simulation, "-times", "100"),
 		goTests(".", "helm", "./plugin/...", 20*time.Minute)(s, ctx),
 		goTests("tests", "release", "./release/...", 20*time.Minute)(s, ctx),
 		goTests("tests", "server", "./server/...", time.Hour)(s, ctx),

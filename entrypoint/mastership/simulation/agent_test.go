@@ -48,6 +48,7 @@ type pod struct {
 
 	records
 	watched *watched
+	checker *checker
 	tasks   []*task
 	traced  mastership.Want // the last desired state in the trace
 }
@@ -101,6 +102,7 @@ func (p *pod) begin() {
 	}
 	p.watched = p.newServer(options)
 	options.Server = p.watched
+	p.startChecker()
 	p.controller = controller.New(options, controller.Start{Record: p.disk.record, ID: w.rng.Uint64() | 1}, p.clock())
 	p.resolve()
 	w.push(event{at: w.now + second, kind: evSecond, pod: p.id, gen: p.gen})
@@ -193,10 +195,14 @@ func (p *pod) handle(e any) {
 	w, c := p.world, p.controller
 	before := c.Snapshot()
 	if p.jumps > 0 {
+		p.checker.before(mastership.ClockJumped{By: p.jumps})
 		c.Handle(p.clock(), mastership.ClockJumped{By: p.jumps})
+		p.checker.after()
 		p.jumps = 0
 	}
+	p.checker.before(e)
 	c.Handle(p.clock(), e)
+	p.checker.after()
 	if p.watched.Woken() {
 		p.watched.task.wake()
 	}
@@ -227,9 +233,13 @@ type workers struct {
 	*pod
 }
 
-func (w workers) SaveRecord(r mastership.Record, number int) { w.save(r, number) }
+func (w workers) SaveRecord(r mastership.Record, number int) {
+	w.checker.saves(&r)
+	w.save(r, number)
+}
 
 func (w workers) Send(to, ip string, message controller.Envelope, _ func(controller.Delivered)) {
+	w.checker.sends(message.Messages)
 	w.send(to, ip, message)
 }
 

@@ -18,6 +18,7 @@ const (
 	recordLost
 	partition
 	oneWay
+	isolated
 	pairwise
 	linksCut
 	serverHangs
@@ -50,6 +51,7 @@ func (w *world) inject(f fault) over {
 // strike lets a fault happen to a pod.
 func (w *world) strike(f fault, p *pod) over {
 	w.counted.faults++
+	w.noteFault(f, p)
 	d := w.between(200*millisecond, 5*second)
 	switch f {
 	case serverDies:
@@ -71,6 +73,8 @@ func (w *world) strike(f fault, p *pod) over {
 		}
 	case partition, oneWay:
 		return w.part(f == oneWay)
+	case isolated:
+		return w.isolate(p, d)
 	case pairwise, linksCut:
 		return w.partPairs(f == linksCut)
 	case serverHangs:

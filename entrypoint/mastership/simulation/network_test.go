@@ -184,6 +184,7 @@ func (p *pod) answer(r *request) {
 	in := controller.Incoming{Envelope: r.message, Answer: make(chan controller.Envelope, 1)}
 	p.handle(in)
 	answer := <-in.Answer
+	p.checker.sends(answer.Messages)
 	switch {
 	case r.from == nil: // it came twice
 	case !w.reaches(p, r.from) || w.loses() || w.now-r.at > peer.AnswerTimeout:

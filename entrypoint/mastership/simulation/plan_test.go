@@ -87,7 +87,7 @@ func newWorld(seed uint64, pl *plan, tracing bool) *world {
 // newWorldIn does the same in the memory of a schedule that has ended.
 func newWorldIn(m *memory, seed uint64, pl *plan, tracing bool) *world {
 	m.queue, m.events, m.free = m.queue[:0], m.events[:0], m.free[:0]
-	w := &world{memory: m, rng: rand.New(rand.NewPCG(seed, pl.stream)), tracing: tracing}
+	w := &world{memory: m, rng: rand.New(rand.NewPCG(seed, pl.stream)), tracing: tracing, selection: selection{seed: seed}}
 	w.named = make([]*pod, slots)
 	w.history.nodes = make([]node, 1, 256)
 	w.draw()

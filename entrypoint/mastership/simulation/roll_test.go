@@ -233,6 +233,7 @@ func (w *world) scale(to int) {
 		return
 	}
 	w.trace(nil, "scales to %d data pods", to)
+	w.note("scales to %d data pods", to)
 	for slot := range maxData {
 		p := w.named[slot]
 		switch {

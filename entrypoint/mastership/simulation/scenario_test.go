@@ -65,6 +65,7 @@ type wild struct {
 	calm    time.Duration // their end
 	pause   time.Duration // at most, between two faults
 	scales  bool          // an operator also changes the number of pods
+	only    *swarm        // nil: any faults, at any time
 	next    time.Duration
 	settled time.Duration // when all has to have settled; 0 before
 }
@@ -74,15 +75,10 @@ func (s *wild) step(w *world) {
 	w.heal()
 	switch {
 	case w.now < s.begin:
-	case w.now < s.calm:
+	case w.now < s.calm && !w.cutShort():
 		s.settle(w, false)
 		if w.now >= s.next {
-			s.next = w.now + w.between(0, s.pause)
-			if s.scales && w.chance(30) {
-				w.scale(1 + w.rng.IntN(maxData))
-				break
-			}
-			s.until(w, w.inject(fault(w.rng.IntN(int(faults)))))
+			s.next = w.now + w.nextFault(s.pause, func() { s.fault(w) })
 		}
 	case s.settled == 0:
 		s.settle(w, true)
@@ -94,6 +90,17 @@ func (s *wild) step(w *world) {
 	default:
 		s.settle(w, true)
 		s.ended = w.check(s.settled)
+	}
+}
+
+func (s *wild) fault(w *world) {
+	switch {
+	case s.scales && w.chance(30):
+		w.scale(1 + w.rng.IntN(maxData))
+	case s.only != nil:
+		s.aimed(w)
+	default:
+		s.until(w, w.inject(fault(w.rng.IntN(int(faults)))))
 	}
 }
 

@@ -3,6 +3,7 @@ package simulation
 import (
 	"flag"
 	"fmt"
+	"math/rand/v2"
 	"runtime"
 	"runtime/debug"
 	"slices"
@@ -17,12 +18,27 @@ var (
 	schedules = flag.Int("schedules", 0, "how many schedules of each kind to run, instead of the default")
 	seed      = flag.Uint64("seed", 0, "the one schedule to run, with a trace of its events")
 	verbose   = flag.Bool("all", false, "with -seed: trace heartbeats and polls, too")
-	first     = flag.Uint64("first", 1, "the first seed")
+	first     = flag.Uint64("first", 1+rand.Uint64N(1e12), "the first seed; by default a new one in each run")
+	times     = flag.Int("times", 1, "run so many times more schedules of each kind")
+	part      excerpt
 )
+
+func TestMain(m *testing.M) {
+	flag.Func("without", "with -seed: leave out the faults with these numbers, such as 1,4", part.leaveOut)
+	flag.DurationVar(&part.calm, "calm", 0, "with -seed: end all faults at this time")
+	flag.Parse()
+	// Schedules make much garbage, and keep almost nothing.
+	debug.SetGCPercent(2000)
+	if *hunts != "" {
+		hunt(*hunts)
+		return
+	}
+	m.Run()
+}
 
 // plans are the kinds of schedules, with their share of all that run.
 //
-// What holds in all of them: no master acknowledges through an endpoint what it executed after
+// What holds in all of them: what the checker checks. No master acknowledges through an endpoint what it executed after
 // a later one acknowledged anything. A write that enough replicas confirmed is part of all that
 // is confirmed later. Once no fault is left there is one master within settleWithin, which all
 // others follow, and every pod is a member and has a lease.
@@ -38,6 +54,7 @@ var plans = []*plan{
 		begin := w.between(0, 3*second)
 		return &wild{begin: begin, calm: begin + w.between(second, 10*second), pause: pick(w, 200*millisecond, second, 3*second)}
 	}},
+	{name: "aimed faults", stream: 30, share: 40, draw: newSwarm},
 	{name: "witnesses", stream: 9, share: 10, draw: func(w *world) scenario {
 		w.data, w.witnesses, w.failover = 2, 1+w.rng.IntN(3), true
 		return &wild{begin: 2 * second, calm: 2*second + w.between(second, 10*second), pause: 2 * second}
@@ -81,40 +98,40 @@ var plans = []*plan{
 	{name: "scaling", stream: 6, share: 2, draw: func(w *world) scenario { return &scaling{to: 2 + w.rng.IntN(6)} }},
 }
 
-const again = "go test ./entrypoint/mastership/simulation -run '%s' -seed %d"
-
 func TestSchedules(t *testing.T) {
+	if *seed == 0 {
+		t.Logf("repeat this run with -first %d", *first)
+	}
 	for _, pl := range plans {
 		t.Run(pl.name, func(t *testing.T) {
 			if *seed > 0 {
-				w := newWorld(*seed, pl, true)
-				w.verbose = *verbose
-				w.run()
+				w := replay(pl, *seed, part, true)
 				fmt.Println(w.log.String())
 				require.Empty(t, w.violated)
 				return
 			}
 			for _, s := range pl.kept {
-				w := newWorld(s, pl, false)
-				w.run()
-				require.Emptyf(t, w.violated, again, t.Name(), s)
+				if replay(pl, s, excerpt{}, false).violated != "" {
+					t.Fatal(report(pl, s))
+				}
 			}
 			n := amount(pl.share)
-			failed, violated, sum := search(pl, n)
+			failed, sum := search(pl, n)
 			t.Logf("%d schedules: %s", n, sum)
 			for f, gaps := range sum.gaps {
 				if slices.Sort(gaps); len(gaps) > 0 {
-					t.Logf("fault %d: clients waited %s, at most %s", f, gaps[len(gaps)/2], gaps[len(gaps)-1])
+					t.Logf("%s: clients waited %s, at most %s", fault(f), gaps[len(gaps)/2], gaps[len(gaps)-1])
 				}
 			}
-			require.Emptyf(t, violated, again, t.Name(), failed)
+			if failed > 0 {
+				t.Fatal(report(pl, failed))
+			}
 		})
 	}
 }
 
-// search runs n schedules on all cores and returns the first that fails.
-func search(pl *plan, n int) (failed uint64, violated string, sum counters) {
-	defer debug.SetGCPercent(debug.SetGCPercent(400))
+// search runs n schedules on all cores and returns the seed of the first that fails; 0 if none does.
+func search(pl *plan, n int) (failed uint64, sum counters) {
 	var next atomic.Uint64
 	next.Store(*first - 1)
 	end := *first + uint64(n)
@@ -133,7 +150,7 @@ func search(pl *plan, n int) (failed uint64, violated string, sum counters) {
 				}
 				mu.Lock()
 				if failed == 0 || s < failed {
-					failed, violated = s, w.violated
+					failed = s
 				}
 				mu.Unlock()
 				next.Store(end)
@@ -144,10 +161,10 @@ func search(pl *plan, n int) (failed uint64, violated string, sum counters) {
 		})
 	}
 	wg.Wait()
-	return failed, violated, sum
+	return failed, sum
 }
 
-// amount is how many schedules of a kind to run: of all some 6,000, or 500 in a hurry.
+// amount is how many schedules of a kind to run: of all some 8,000, or 800 with -short.
 func amount(share int) int {
 	switch {
 	case *schedules > 0:
@@ -155,7 +172,7 @@ func amount(share int) int {
 	case testing.Short():
 		return 5 * share
 	default:
-		return 50 * share
+		return 50 * share * *times
 	}
 }
 

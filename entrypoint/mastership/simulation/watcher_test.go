@@ -30,7 +30,10 @@ func (p *pod) newServer(o controller.Options) *watched {
 	s := &watched{pod: p, answered: p.world.now}
 	s.Server = server.New(server.Options{
 		Settings: o.Settings, Log: o.Log, Dir: files{pod: p}, Shared: &unreplicated.Store{}, Now: p.clock,
-		Report: func(status *server.Status) { p.report(10*time.Microsecond, controller.Observed{Status: status}) },
+		Report: func(status *server.Status) {
+			p.checker.watcherReports(status)
+			p.report(10*time.Microsecond, controller.Observed{Status: status})
+		},
 		Dial: func(context.Context, resp.Options) (server.Conn, error) {
 			if !p.server.runs {
 				return nil, errClosed
@@ -166,6 +169,7 @@ func (c *session) Ask(every time.Duration, silent func() error, args ...string) 
 		if !done && s.gen == c.gen && s.halted == 0 {
 			reply, refused = s.command(args)
 			done = true
+			c.to.checker.serverAnswers(args)
 		}
 		switch {
 		case c.task.ended, s.gen != c.gen, c.to.watched.stopBy > 0:

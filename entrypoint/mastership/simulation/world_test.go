@@ -42,6 +42,7 @@ const (
 
 	evClients // clients write
 	evStep    // the scenario goes on
+	evCall    // a function is called
 	evThaw    // a frozen pod goes on
 )
 
@@ -78,10 +79,14 @@ type world struct {
 	cut   [64]uint64 // cut[from] has the bits of those that it does not reach
 	links [64]uint64 // the same for replication alone
 
-	scenario  scenario
-	history   history
+	scenario scenario
+	history  history
+	checkers
+	selection
+	aims      []*aim
 	counted   counters
 	violated  string
+	rule      string // the format of violated
 	histories int
 	processes uint32
 	tracing   bool
@@ -178,6 +183,9 @@ func (w *world) handle(e event) {
 	case evStep:
 		w.scenario.step(w)
 		return
+	case evCall:
+		e.data.(func())()
+		return
 	}
 	p := w.pods[e.pod]
 	switch {
@@ -205,8 +213,8 @@ func (w *world) handle(e event) {
 
 // resume lets happen what a stopped process has missed, in order and before anything newer.
 func (w *world) resume(missed []event, at time.Duration) {
-	for _, e := range missed {
-		e.at = at
+	for i, e := range missed {
+		e.at = at + 10*time.Duration(i) // a real clock moves on between two events, too
 		w.push(e)
 	}
 }
@@ -235,7 +243,7 @@ func (w *world) trace(p *pod, format string, args ...any) {
 
 func (w *world) fail(p *pod, format string, args ...any) {
 	if w.violated == "" {
-		w.violated = fmt.Sprintf(format, args...)
+		w.violated, w.rule = fmt.Sprintf(format, args...), format
 		w.trace(p, "VIOLATION: %s", w.violated)
 	}
 }
