@@ -103,6 +103,8 @@ var broken = []variant{
 
 // directed are the mistakes that a test of their own package has to find, and why schedules do not.
 var directed = map[string]string{
+	"an empty file has the position of the data that it replaced":       "a model that starts with an empty append-only file has no position anyway",
+	"a pod that DNS does not list is gone":                              "the model of DNS lists a pod at once: only a stale answer in an election without a majority shows it",
 	"a history that went on is another one":                             "no data is lost by it: the pod only counts as less than it is",
 	"a master counts as replaced by the vote for the candidate":         "no data is lost by it: a handover without failover only waits for more votes",
 	"an earlier copy of a volume is believed":                           "no schedule replaces a volume: the rule helps only if another pod answers in time",
