@@ -87,9 +87,9 @@ var broken = []variant{
 	{"a lease is renewed for too long", "controller/endpoint.go", "master.Renew(target.Until)", "master.Renew(max(target.Until, target.Until+time.Second))"},
 	{"the first lease is too long", "controller/endpoint.go", "master.PointUntil(to, target.Until)", "master.PointUntil(to, max(target.Until, target.Until+time.Second))"},
 	{"one replica confirms each write", "controller/endpoint.go", "max(1, target.Acks)", "1"},
-	{"a server that dropped its data has a position", "controller/snapshot.go", " || l.SyncDropped", ""},
-	{"a replica counts as detached", "controller/snapshot.go", "s.Source = c.registry.name(host)", "_ = host"},
-	{"each server starts with all data", "controller/snapshot.go", "Since: l.Start.Since, ", ""},
+	{"a server that dropped its data has a position", "controller/controller.go", " || l.SyncDropped", ""},
+	{"a replica counts as detached", "controller/controller.go", "s.Source = c.registry.name(host)", "_ = host"},
+	{"each server starts with all data", "controller/controller.go", "Since: l.Start.Since, ", ""},
 	{"a hung server is not killed", "controller/controller.go", "if out.Kill {", "if false {"},
 	{"a server is not stopped", "controller/controller.go", "c.Server.Signal(syscall.SIGSTOP)", ""},
 	{"an old master stays a master", "server/reconcile.go", "if w.status.Master() || source != \"\" {", "if source != \"\" {"},
@@ -97,7 +97,7 @@ var broken = []variant{
 	{"a poll counts from its answer", "server/watcher.go", "w.status.Answered = asked, w.now()", "w.status.Answered = w.now(), w.now()"},
 	{"a hung server counts as busy", "server/watcher.go", "return mastership.Hung", "return mastership.Busy"},
 	{"writes go on while the successor is elected", "server/handover.go", "case d.Role == mastership.Master:", "case d.Role == mastership.Master, d.Role == mastership.HandsOff:"},
-	{"a handover holds no writes", "handover/handover.go", "(HeldFor + 2*Margin).Milliseconds()", "0"},
+	{"a handover holds no writes", "handover/handover.go", "(MaxPause + 2*Margin).Milliseconds()", "0"},
 	{"a handover does not wait for the successor", "handover/handover.go", "acknowledged(master, address) >= last", "acknowledged(master, address) >= min(last, 0)"},
 }
 

@@ -107,7 +107,7 @@ func (o *checker) checkEndpoint() {
 // while its pod has no master.
 func (o *checker) checkFence() {
 	w, want, t := o.world, o.watched.Desired().Want, o.leading()
-	if want.Role == mastership.Replica && o.controller.Snapshot().Leader == "" && o.controller.Settings.RestoreFrom == "" {
+	if want.Role == mastership.Replica && o.controller.Snapshot().Leader == "" && o.controller.Settings.Data.RestoreFrom == "" {
 		o.violates("lets its server follow %s although it has no master", want.Source)
 	}
 	switch {
