@@ -93,7 +93,7 @@ var broken = []variant{
 	{"a hung server is not killed", "controller/controller.go", "if out.Kill {", "if false {"},
 	{"a server is not stopped", "controller/controller.go", "c.Server.Signal(syscall.SIGSTOP)", ""},
 	{"an old master stays a master", "server/reconcile.go", "if w.status.Master() || source != \"\" {", "if source != \"\" {"},
-	{"a fence is reported but not set", "server/reconcile.go", "if !w.command(\"CONFIG\", \"SET\", \"min-replicas-to-write\"", "if least != mastership.Fenced && !w.command(\"CONFIG\", \"SET\", \"min-replicas-to-write\""},
+	{"a fence is reported but not set", "server/reconcile.go", "if !w.command(\"CONFIG\", \"SET\", \"min-replicas-to-write\"", "if n != mastership.Fenced && !w.command(\"CONFIG\", \"SET\", \"min-replicas-to-write\""},
 	{"a poll counts from its answer", "server/watcher.go", "w.status.Answered = asked, w.now()", "w.status.Answered = w.now(), w.now()"},
 	{"a hung server counts as busy", "server/watcher.go", "return mastership.Hung", "return mastership.Busy"},
 	{"writes go on while the successor is elected", "server/handover.go", "case d.Role == mastership.Master:", "case d.Role == mastership.Master, d.Role == mastership.HandsOff:"},

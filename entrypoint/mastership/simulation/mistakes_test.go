@@ -140,10 +140,10 @@ func hunt(last string) {
 		return
 	}
 	seeds := map[*plan]uint64{}
-	next := func(pl *plan) bool { seeds[pl]++; return fails(pl, seeds[pl]) }
+	next := func(pl *plan) bool { seeds[pl]++; return pl != nil && fails(pl, seeds[pl]) }
 	for round := 0; tried < *enough; round++ {
 		for _, pl := range plans {
-			if round*pl.share%100 < pl.share && (next(pl) || likely != nil && (next(likely) || next(likely))) {
+			if round*pl.share%100 < pl.share && slices.ContainsFunc([]*plan{pl, likely, likely}, next) {
 				return
 			}
 		}

@@ -71,6 +71,7 @@ func (p *pod) restart(clean bool) {
 	p.world.trace(p, "container restarts")
 	p.server.kill(clean)
 	p.frozen, p.later, p.paused = false, nil, 0
+	p.startClock()
 	p.begin()
 }
 
@@ -101,9 +102,7 @@ func (p *pod) thaw(gen uint32) {
 	w := p.world
 	w.trace(p, "thaws")
 	p.frozen, p.woke = false, w.now
-	if early := p.stood - w.now; early > 0 {
-		p.slept, p.stood = p.slept-early, w.now
-	}
+	p.startClock()
 	if p.paused > 0 {
 		p.slept += w.now - p.paused
 		p.jump(w.now - p.paused)
@@ -115,12 +114,19 @@ func (p *pod) thaw(gen uint32) {
 	p.server.goOn(sleeps)
 }
 
+// startClock lets a clock go on that was to stand still for longer.
+func (p *pod) startClock() {
+	if early := p.stood - p.world.now; early > 0 {
+		p.slept, p.stood = p.slept-early, p.world.now
+	}
+}
+
 // jump sets the wall clock ahead, which package clock follows.
 func (p *pod) jump(d time.Duration) {
 	d = min(d, clock.MaxJump)
 	p.world.trace(p, "clock jumps by %s", d)
 	p.slept -= d
-	p.jumps += d
+	p.jumps += time.Duration(float64(d) * p.rate)
 }
 
 // hang stops the server alone; busy, it runs a script.
