@@ -138,8 +138,9 @@ func (o *checker) handsOver(to *pod) {
 }
 
 // checkHandover checks that a successor has everything when a handover is done.
-func (o *checker) checkHandover(to *pod) {
+func (o *checker) checkHandover(to *pod, term mastership.Term) {
 	switch s := &o.server; {
+	case !o.leads() || o.latest.Promised != term: // that mastership is over, so the result does not count
 	case s.master && s.pausedTo <= o.world.now:
 		o.violates("ends a handover, but its server does not hold writes")
 	case to.server.source == o.pod && to.server.up && !o.world.history.within(s.data, to.server.data):

@@ -20,7 +20,7 @@ func (p *pod) handOver(address string, term mastership.Term) {
 			err = handover.Transfer(context.Background(), own, other, address, t, func() { p.watched.SetPausedUntil(p.clock() + handover.MaxPause) })
 		}
 		if err == nil {
-			p.checker.checkHandover(to)
+			p.checker.checkHandover(to, term)
 		}
 		w.trace(p, "handover to %s ended: %v", address, err)
 		p.report(10*time.Microsecond, mastership.HandoverEnded{Term: term, Done: err == nil})
