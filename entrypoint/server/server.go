@@ -170,8 +170,8 @@ func (s *Server) Run() (code int) {
 	var deaths []time.Time
 	for {
 		code, stopped := s.runProcess()
-		if (s.restored.Load() || s.dropped.Load()) && !stopped {
-			continue // it was killed to load a backup, or to drop one
+		if s.ReplacesData() && !stopped {
+			continue
 		}
 		s.report(Status{Asked: s.now()})
 		if stopped {
@@ -224,8 +224,11 @@ func (s *Server) backOff(deaths int) bool {
 	}
 }
 
-// runProcess starts a process, and watches it until it ends. It reports whether the pod ends, too.
-func (s *Server) runProcess() (code int, stopped bool) {
+// ReplacesData reports whether the process is killed to load a backup, or to drop one.
+func (s *Server) ReplacesData() bool { return s.restored.Load() || s.dropped.Load() }
+
+// replaceData does that before the next process starts. It reports whether that process loads a backup.
+func (s *Server) replaceData() bool {
 	restored := s.restored.Swap(false)
 	if s.dropped.Swap(false) {
 		s.dir.Drop()
@@ -237,6 +240,12 @@ func (s *Server) runProcess() (code int, stopped bool) {
 			restored = false
 		}
 	}
+	return restored
+}
+
+// runProcess starts a process, and watches it until it ends. It reports whether the pod ends, too.
+func (s *Server) runProcess() (code int, stopped bool) {
+	restored := s.replaceData()
 	w := s.newWatcher(s.dir.Start())
 	w.status.Restored = restored
 	p, err := s.start(w.status.Start)
@@ -246,7 +255,7 @@ func (s *Server) runProcess() (code int, stopped bool) {
 	}
 	w.process, w.status.Answered = p, s.now()
 	defer w.close()
-	if s.restored.Load() || s.dropped.Load() {
+	if s.ReplacesData() {
 		p.Signal(syscall.SIGKILL) // the request was for this process, but its signal may have hit the previous one
 	}
 	w.run(func(pause time.Duration) bool {
@@ -282,11 +291,13 @@ func (s *Server) newWatcher(start data.Start) *watcher {
 	return w
 }
 
-// Watch polls a process that runs already, and reconciles it, for as long as wait returns true. So the simulation runs this
-// code with a model of a server.
-func (s *Server) Watch(p Process, start data.Start, wait func(pause time.Duration) bool) {
+// Watch has launch start a process with its first users. It polls and reconciles that process for as long as wait returns true.
+// So the simulation runs this code with a model of a server.
+func (s *Server) Watch(launch func([]acl.User) (Process, data.Start), wait func(pause time.Duration) bool) {
+	restored := s.replaceData()
+	p, start := launch(s.firstUsers())
 	w := s.newWatcher(start)
-	w.process = p
+	w.process, w.status.Restored = p, restored
 	defer w.close()
 	w.run(wait)
 }

@@ -13,6 +13,7 @@ import (
 // to two minutes later. So the old content stays valid for a while. The nil Secret is empty.
 type Secret struct {
 	path    string
+	read    func(path string) (string, error)
 	overlap time.Duration
 	reading sync.Mutex
 	valid   atomic.Pointer[[]version] // the latest first
@@ -27,6 +28,13 @@ type version struct {
 func Fixed(content string) *Secret {
 	s := &Secret{}
 	s.valid.Store(&[]version{{string: content}})
+	return s
+}
+
+// NewSecret returns a Secret with its current content. Reload calls read with path: see ReadSecret.
+func NewSecret(content, path string, read func(path string) (string, error), overlap time.Duration) *Secret {
+	s := Fixed(content)
+	s.path, s.read, s.overlap = path, read, overlap
 	return s
 }
 
@@ -54,7 +62,7 @@ func (s *Secret) Reload() (changed bool, err error) {
 	}
 	s.reading.Lock()
 	defer s.reading.Unlock()
-	content, err := ReadSecret(s.path)
+	content, err := s.read(s.path)
 	if err != nil || content == s.Latest() {
 		return false, err
 	}

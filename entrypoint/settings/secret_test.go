@@ -17,7 +17,7 @@ import (
 func passwordOf(t *testing.T, text string) *Password {
 	t.Helper()
 	s := Fixed(text)
-	s.path, s.overlap = write(t, text), time.Hour
+	s.path, s.read, s.overlap = write(t, text), ReadSecret, time.Hour
 	return NewPassword(s)
 }
 
@@ -242,7 +242,7 @@ func TestStalledFileDelaysNobody(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "password")
 	require.NoError(t, syscall.Mkfifo(path, 0o600))
 	p := NewPassword(Fixed("first"))
-	p.path = path
+	p.path, p.read = path, ReadSecret
 	reload := make(chan error)
 	go func() {
 		_, err := p.Reload()

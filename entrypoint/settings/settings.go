@@ -548,9 +548,7 @@ func (r *reader) secret(name string, overlap time.Duration) *Secret {
 	if text == "" {
 		return nil
 	}
-	s := Fixed(text)
-	s.path, s.overlap = r.values[name], overlap
-	return s
+	return NewSecret(text, r.values[name], ReadSecret, overlap)
 }
 
 // password reads the file that the variable names.

@@ -46,6 +46,12 @@ type pod struct {
 	term         mastership.Term // the latest in which it was master
 	masterNumber int             // that one's number of all there were
 
+	settings settings.Settings // from the values when the pod was created
+	secrets
+	created  int64  // orders it behind the pods that were deleted by force
+	askedBy  uint64 // the pods whose requests PID 1 has got, by id
+	detached bool   // its volume was given to the next pod of its name
+
 	records
 	watched *watched
 	checker *checker
@@ -57,6 +63,7 @@ type pod struct {
 type disk struct {
 	record mastership.Record
 	saved  saved
+	backup int32      // the data of one that was downloaded; 0: none was
 	start  data.Start // how the latest server began
 	seen   saved      // the server's position when it was last noted
 	madeUp string     // the id that a server made up which loaded an append-only file
@@ -88,12 +95,12 @@ func (p *pod) begin() {
 	w := p.world
 	p.stopTasks()
 	p.gen++
-	p.jumps = 0
+	p.jumps, p.askedBy = 0, 0
 	p.records, p.tick, p.exiting, p.endpoint = records{latest: p.disk.record}, 0, false, writeEndpoint{pod: p}
 	if w.tracing {
 		w.trace(p, "PID 1 starts: %s", describeRecord(&p.disk.record))
 	}
-	options := controller.Options{Settings: w.settingsOf(p), Log: slog.New(slog.DiscardHandler), Workers: workers{pod: p}}
+	options := controller.Options{Settings: p.readSecrets(), Log: slog.New(slog.DiscardHandler), Workers: workers{pod: p}}
 	if w.tracing {
 		options.Log = slog.New(slog.NewTextHandler(tracer{p}, nil))
 	}
@@ -103,7 +110,7 @@ func (p *pod) begin() {
 	p.watched = p.newServer(options)
 	options.Server = p.watched
 	p.startChecker()
-	p.controller = controller.New(options, controller.Start{Record: p.disk.record, ID: w.rng.Uint64() | 1}, p.clock())
+	p.controller = controller.New(options, controller.Start{Record: p.disk.record, ID: w.rng.Uint64() | 1, Created: p.created}, p.clock())
 	p.resolve()
 	w.push(event{at: w.now + second, kind: evSecond, pod: p.id, gen: p.gen})
 	if !p.witness {
@@ -135,6 +142,9 @@ func (w *world) settingsOf(p *pod) settings.Settings {
 	}
 	if w.failback > 0 {
 		s.Election.Failback, s.Election.FailbackAfter = settings.Auto, w.failback
+	}
+	if w.restores {
+		s.Data.RestoreFrom = "latest"
 	}
 	if w.giveUp > 0 {
 		s.Election.FailoverPolicy, s.Election.BootstrapWait = settings.Available, w.giveUp
@@ -179,6 +189,7 @@ func (p *pod) toAgent(e event) {
 		p.resolve()
 	case evSecond:
 		p.world.push(event{at: p.world.now + second, kind: evSecond, pod: p.id, gen: p.gen})
+		p.reloadSecrets()
 		p.handle(controller.Second{})
 	case evReport:
 		p.handle(e.data)
@@ -280,6 +291,9 @@ func (p *pod) save(r mastership.Record, number int) {
 func (p *pod) write() {
 	w := p.world
 	p.written, p.writing, p.saving = p.latest, p.number, true
+	if p.detached {
+		return
+	}
 	at := max(w.now+w.saveTime, w.stalled[p.slot]) + 10*time.Microsecond
 	w.push(event{at: at, kind: evSaved, pod: p.id, gen: p.gen})
 	if p.doomed {
@@ -316,6 +330,7 @@ func (p *pod) resolve() {
 			s.Hosts = append(s.Hosts, h)
 		}
 	}
+	p.amend(&s)
 	w.push(event{at: w.now + w.between(300*millisecond, second), kind: evPods, pod: p.id, gen: p.gen})
 	p.handle(s)
 }

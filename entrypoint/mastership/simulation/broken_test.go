@@ -99,6 +99,25 @@ var broken = []variant{
 	{"writes go on while the successor is elected", "server/handover.go", "case d.Role == mastership.Master:", "case d.Role == mastership.Master, d.Role == mastership.HandsOff:"},
 	{"a handover holds no writes", "handover/handover.go", "(MaxPause + 2*Margin).Milliseconds()", "0"},
 	{"a handover does not wait for the successor", "handover/handover.go", "acknowledged(master, address) >= last", "acknowledged(master, address) >= min(last, 0)"},
+
+	{"a pod that was deleted by force is taken for the next one", "controller/messages.go", " || c.registry.replaced(&l.Sender) {", " {"},
+	{"the later of two pods with one name is ignored", "controller/replaced.go", "p.Created < e.Created", "p.Created > e.Created"},
+	{"a pod that was replaced stays", "controller/messages.go", "if l.Replaced {", "if false {"},
+	{"a backup is restored although a pod has data", "election.go", "m.config.Restore && m.noPodHasData()", "m.config.Restore"},
+	{"a pod that fails while it restores counts as having data", "election.go", "if restores {", "if false {"},
+	{"a server is promoted before it has loaded the backup", "controller/restore.go", "case f.Empty:", "case true:"},
+	{"a download that failed is not repeated", "controller/restore.go", "r.process, r.after, r.failures = 0, ", "r.after, r.failures = "},
+	{"two pods both restore a backup", "controller/controller.go", "} else if c.restore.loads {", "} else if false {"},
+	{"votes stay as they are when failover is switched", "members.go", "vote != e.Vote && (vote || l.Pods[self].Vote)", "vote && !e.Vote && e.Pod == m.config.Pod"},
+	{"the number of replicas that confirm a write never falls", "members.go", "r.raised = mark{}\n\t\treturn wanted", "r.raised = mark{}\n\t\treturn now"},
+	{"a master is elected although the data is elsewhere", "controller/location.go", "case c.observed.DataLocation != \"\":", "case false:"},
+	{"pods of another architecture are forgotten when DNS fails", "controller/registry.go", "if s.Partial && s.Previous == \"\" {", "if false {"},
+	{"a password is applied too late", "controller/messages.go", "c.Settings.Password.Learn(l.Sender.Passwords)", ""},
+	{"a server keeps logging in with the old key", "server/reconcile.go", "w.renewPassword()", ""},
+	{"the old key ends at once", "settings/secret.go", "t.until = now.Add(s.overlap)", "t.until = now"},
+	{"another shard gets a lease without end", "controller/othershards.go", "min(target.Until-now, mastership.LeaseTime-mastership.Drift)", "target.Until - now"},
+	{"another shard trusts the lease for too long", "controller/othershards.go", "Until: n.at + n.report.Left", "Until: n.at + n.report.Left + 2*time.Second"},
+	{"another shard waits for too few replicas", "controller/othershards.go", "Acks: n.report.Acks, ", ""},
 }
 
 // directed are the mistakes that a test of their own package has to find, and why schedules do not.
@@ -114,4 +133,5 @@ var directed = map[string]string{
 	"a full sync is taken for one of an earlier mastership":             "one pod has to be master twice, with a full sync from it before it is promoted",
 	"a full sync from a later mastership counts for the one before":     "one pod has to be master twice, unnoticed by a pod that copies it",
 	"a handover of an earlier mastership counts":                        "a handover has to last through an election, and into the next handover",
+	"a pod that was replaced stays":                                     "the others ignore it, and nothing is promised to its own clients",
 }

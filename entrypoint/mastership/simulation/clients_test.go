@@ -29,7 +29,11 @@ type write struct {
 // clients write through every endpoint, and to servers themselves.
 func (w *world) clients() {
 	w.push(event{at: w.now + w.between(w.writeEvery/2, 2*w.writeEvery), kind: evClients})
-	p := w.named[w.rng.IntN(w.data)]
+	w.writeAt(w.named[w.rng.IntN(w.data)])
+}
+
+// writeAt is the write of a client that is connected to a pod.
+func (w *world) writeAt(p *pod) {
 	if p == nil || !p.alive || p.frozen {
 		return
 	}

@@ -397,5 +397,6 @@ func (w *world) mend() {
 	w.trace(nil, "network heals")
 	clear(w.cut[:])
 	clear(w.links[:])
+	w.keepCutOff()
 	w.release()
 }

@@ -154,6 +154,10 @@ func (p *pod) send(name, ip string, message controller.Envelope) {
 		r.fails()
 		return
 	}
+	if !p.sharesKey(to) {
+		p.report(w.delay(), controller.Delivered{To: name, Err: peer.ErrForeign})
+		return
+	}
 	w.push(event{at: w.now + w.delay() + w.late(), kind: evMessage, pod: to.id, data: r})
 	if w.loses() {
 		w.push(event{at: w.now + w.delay() + w.late(), kind: evMessage, pod: to.id, data: &request{message: message}})
@@ -185,6 +189,7 @@ func (p *pod) answer(r *request) {
 	p.handle(in)
 	answer := <-in.Answer
 	p.checker.sends(answer.Messages)
+	p.askedBy |= 1 << w.at(r.message.Sender.Address).id
 	switch {
 	case r.from == nil: // it came twice
 	case !w.reaches(p, r.from) || w.loses() || w.now-r.at > peer.AnswerTimeout:

@@ -31,7 +31,8 @@ func (w *world) spawn(slot int, d *disk) *pod {
 	if w.skewed {
 		p.rate = 0.985 + 0.03*w.rng.Float64()
 	}
-	p.server.pod = p
+	p.server.pod, p.settings, p.created = p, w.settingsOf(p), int64(len(w.unlisted))
+	p.mount()
 	if int(p.id) >= len(w.cut) {
 		panic("too many pods in one schedule")
 	}

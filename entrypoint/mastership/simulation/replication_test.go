@@ -4,7 +4,7 @@ package simulation
 func (s *valkey) connect() {
 	w := s.pod.world
 	to := s.source
-	if to == nil || !w.streams(s.pod, to) || !w.streams(to, s.pod) || !to.alive || !to.server.runs || to.server.loads || to == s.pod {
+	if to == nil || !w.streams(s.pod, to) || !w.streams(to, s.pod) || !to.alive || !to.server.runs || to.server.loads || to == s.pod || !s.pod.logsIn(to) {
 		return
 	}
 	c := &conn{ends: [2]end{{to, to.server.gen, true}, {s.pod, s.gen, true}}}

@@ -49,7 +49,7 @@ func TestMain(m *testing.M) {
 // accepts direct writes in the first 0.1 s after it woke, or while its PID 1 does not run. A write
 // that was confirmed by a replica which does not know that it was removed from the list: its PID 1 does not
 // run, or the master's disk stalls, so that the new list is not sent.
-var plans = []*plan{
+var plans = append([]*plan{
 	{name: "any faults", stream: 1, share: 40, draw: func(w *world) scenario {
 		begin := w.between(0, 3*second)
 		return &wild{begin: begin, calm: begin + w.between(second, 10*second), pause: pick(w, 200*millisecond, second, 3*second)}
@@ -96,7 +96,7 @@ var plans = []*plan{
 		return &wild{begin: 2 * second, calm: 2*second + w.between(second, 10*second), pause: 2 * second, scales: true}
 	}},
 	{name: "scaling", stream: 6, share: 2, draw: func(w *world) scenario { return &scaling{to: 2 + w.rng.IntN(6)} }},
-}
+}, operations...)
 
 func TestSchedules(t *testing.T) {
 	if *seed == 0 {

@@ -6,6 +6,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/helm-valkey/helm-valkey/entrypoint/acl"
 	"github.com/helm-valkey/helm-valkey/entrypoint/controller"
 	"github.com/helm-valkey/helm-valkey/entrypoint/data"
 	"github.com/helm-valkey/helm-valkey/entrypoint/info"
@@ -32,7 +33,7 @@ func (p *pod) newServer(o controller.Options) *watched {
 		Settings: o.Settings, Log: o.Log, Dir: files{pod: p}, Shared: &unreplicated.Store{}, Now: p.clock,
 		Report: func(status *server.Status) {
 			p.checker.watcherReports(status)
-			p.report(10*time.Microsecond, controller.Observed{Status: status})
+			p.report(10*time.Microsecond, controller.Observed{Status: status, DataLocation: p.dataLocation()})
 		},
 		Dial: func(context.Context, resp.Options) (server.Conn, error) {
 			if !p.server.runs {
@@ -48,15 +49,19 @@ func (p *pod) newServer(o controller.Options) *watched {
 func (s *watched) run(t *task) {
 	p := s.pod
 	for s.stopBy == 0 && !t.ended {
-		process := p.launch()
-		s.Watch(process, p.disk.start, func(pause time.Duration) bool {
+		var process *process
+		launch := func(users []acl.User) (server.Process, data.Start) {
+			process, p.logins = p.launch(), p.firstLogins(users)
+			return process, p.disk.start
+		}
+		s.Watch(launch, func(pause time.Duration) bool {
 			if s.polling = false; process.runs() && s.stopBy == 0 {
 				t.Sleep(pause)
 			}
 			s.polling = true
 			return process.runs() && s.stopBy == 0 && !t.ended
 		})
-		if !t.ended && !process.runs() {
+		if !t.ended && !process.runs() && !s.ReplacesData() {
 			p.report(10*time.Microsecond, controller.Observed{Status: &server.Status{Asked: p.clock()}})
 			t.Sleep(time.Millisecond)
 		}
@@ -167,7 +172,9 @@ func (c *session) Ask(every time.Duration, silent func() error, args ...string) 
 	var refused error
 	for done := false; ; {
 		if !done && s.gen == c.gen && s.halted == 0 {
-			reply, refused = s.command(args)
+			if reply, refused = s.command(args); refused == nil {
+				c.to.logins.apply(args)
+			}
 			done = true
 			c.to.checker.serverAnswers(args)
 		}

@@ -68,6 +68,7 @@ const numbered = 22
 // world is one schedule's run.
 type world struct {
 	schedule
+	operator
 	*memory
 	rng *rand.Rand
 	now time.Duration
