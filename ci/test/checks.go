@@ -99,6 +99,7 @@ func e2e(timeout time.Duration, flags ...string) func(*suite, context.Context) e
 func (s *suite) long(ctx context.Context) error {
 	return errors.Join(
 		s.goTest(ctx, ".", nil, "-timeout", "4h", "-run", "TestSchedules", simulation, "-times", "100"),
+		s.goTest(ctx, ".", nil, "-timeout", "1h", "-run", "TestExplore", simulation, "-depth", "2"),
 		goTests(".", "helm", "./plugin/...", 20*time.Minute)(s, ctx),
 		goTests("tests", "release", "./release/...", 20*time.Minute)(s, ctx),
 		goTests("tests", "server", "./server/...", time.Hour)(s, ctx),
