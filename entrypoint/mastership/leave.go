@@ -27,6 +27,12 @@ const uninstalled = 3 * time.Second
 // waits twice as long.
 const returns = 15 * time.Second
 
+// After an election, a pod that has to stop stays for subscribersMove, and until it is in sync, but no longer than syncBeforeLeaving.
+const (
+	subscribersMove   = 300 * time.Millisecond
+	syncBeforeLeaving = 2 * time.Second
+)
+
 // handleStop handles the order to stop. A master hands over at once. The pod stays as a replica, a voter and a write
 // endpoint until the others don't need it.
 func (m *Machine) handleStop(e Stop) {
@@ -126,6 +132,9 @@ func (m *Machine) canLeave(leaver *peer) bool {
 		}
 		return leaver.Witness || m.releaseStops() || !slices.ContainsFunc(m.peers, first)
 	}
+	if m.servesSubscribers(leaver) {
+		return false
+	}
 	for _, p := range m.peers {
 		counts := p.Expected || p.Presence != Absent || m.record.Members.has(p.Name)
 		// The previous master may have allowed a pod to exit that has not answered this one yet.
@@ -134,4 +143,11 @@ func (m *Machine) canLeave(leaver *peer) bool {
 		}
 	}
 	return true
+}
+
+// servesSubscribers reports whether a pod may have been master a moment ago, and still have subscribers. They go on at this master
+// once that pod's server has replicated a mark: see endpoint/subscriber.go.
+func (m *Machine) servesSubscribers(p *peer) bool {
+	since := m.now - m.leaderSince
+	return !p.Witness && !p.mayLeave && (since < subscribersMove || since < syncBeforeLeaving && !p.state.InSync)
 }

@@ -385,6 +385,33 @@ func TestLeavesBeforeWitnesses(t *testing.T) {
 	require.True(t, witnesses(m, "w", now).Exit)
 }
 
+// Subscribers get messages from the former master until it has replicated their move. So a new master does not let it go before.
+func TestFormerMasterReplicatesBeforeItLeaves(t *testing.T) {
+	for name, tt := range map[string]struct {
+		after  time.Duration
+		inSync bool
+		want   string
+	}{
+		"right after the election":  {0, true, "abc"},
+		"it does not replicate yet": {subscribersMove, false, "abc"},
+		"it has replicated":         {subscribersMove, true, "ac"},
+		"it never replicates":       {syncBeforeLeaving, false, "ac"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			now := 2 * LeaseTime
+			m := leader(now)
+			for end := now + tt.after; now <= end; now += fastHeartbeat {
+				follows(m, "c", now, 100)
+				leaves := promise(m, "b", now, 100)
+				leaves.State.Leaving, leaves.State.InSync = true, tt.inSync
+				m.Step(now, leaves)
+				poll(m, now, 100, "c")
+			}
+			require.Equal(t, tt.want, pods(m))
+		})
+	}
+}
+
 // A pod that joins one that is alone, and is lost before it knows, is removed again.
 func TestGoesOnWithoutTheOneThatJustJoined(t *testing.T) {
 	now := 2 * LeaseTime
@@ -442,7 +469,7 @@ func TestLetsNoPodGoBeforeAllHaveAnswered(t *testing.T) {
 	for _, all := range []bool{true, false} {
 		now := 2 * LeaseTime
 		m, replicas := elected(listOf(map[string]string{"a": "vd", "b": "v", "c": "vd"}), now)
-		now += HeartbeatInterval / 2
+		now += subscribersMove
 		poll(m, now, 100, replicas...)
 		if all {
 			witnesses(m, "b", now)
