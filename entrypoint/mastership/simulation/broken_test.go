@@ -134,4 +134,5 @@ var directed = map[string]string{
 	"a full sync from a later mastership counts for the one before":     "one pod has to be master twice, unnoticed by a pod that copies it",
 	"a handover of an earlier mastership counts":                        "a handover has to last through an election, and into the next handover",
 	"a pod that was replaced stays":                                     "the others ignore it, and nothing is promised to its own clients",
+	"a pod is let go before all have answered":                          "a new master lets no pod go for 0.3 s, and by then the others have almost always answered",
 }
