@@ -72,9 +72,10 @@ func (s *suite) unit(ctx context.Context) error {
 	return errors.Join(
 		// Under the race detector the simulation of elections would take an hour. Many tests wait for servers, so
 		// more of them run at once than there are processors. The stage helm runs those of the plugin.
-		s.goTest(ctx, ".", nil, "-race", "-short", "-skip", "TestFindsMistakes", "-parallel", "5", "-timeout", "10m", "./charts/...", "./entrypoint/..."),
+		s.goTest(ctx, ".", nil, "-race", "-short", "-skip", "TestFindsMistakes|TestSchedules", "-parallel", "5", "-timeout", "10m", "./charts/...", "./entrypoint/..."),
 		s.goTest(ctx, ".", nil, "-timeout", "5m", "./schema/..."),
-		// The short run above had new seeds. These are always the same, so a change is what makes them fail.
+		// The seeds are always the same, so a change is what makes them fail. New ones meet a known defect now and then: see
+		// SAFETY.md. The stage long takes new ones.
 		s.goTest(ctx, ".", nil, "-timeout", "20m", simulation, "-first", "1"),
 		s.goTest(ctx, "ci", nil, "-timeout", "5m", "./..."),
 	)
