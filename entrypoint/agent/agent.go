@@ -50,6 +50,7 @@ type Agent struct {
 	events     chan any
 	notMaster  chan struct{} // the write endpoint reached a server that is not master
 	ended      chan struct{} // closed when Run has ended
+	jumps      time.Duration // of the clock, as far as the controller knows them
 
 	server        *server.Server
 	sender        *peer.Sender
@@ -107,7 +108,6 @@ func (a *Agent) Run(stopping context.Context) int {
 func (a *Agent) loop(stop <-chan struct{}) (code int) {
 	defer close(a.ended)
 	timer, due := time.NewTimer(time.Hour), time.Duration(0)
-	var jumps time.Duration // of the clock, as far as the controller knows them
 	for {
 		if code, ended := a.controller.Ended(); ended {
 			return code
@@ -127,10 +127,10 @@ func (a *Agent) loop(stop <-chan struct{}) (code int) {
 		case event = <-a.events:
 		}
 		now, sum := clock.Read()
-		if sum > jumps {
-			a.log.Warn("the wall clock jumped ahead: this machine may have been paused", "by", (sum - jumps).Round(time.Millisecond).String())
-			a.controller.Handle(now, mastership.ClockJumped{By: sum - jumps})
-			jumps, due = sum, 0
+		if sum > a.jumps {
+			a.log.Warn("the wall clock jumped ahead: this machine may have been paused", "by", (sum - a.jumps).Round(time.Millisecond).String())
+			a.controller.Handle(now, mastership.ClockJumped{By: sum - a.jumps})
+			a.jumps, due = sum, 0
 		}
 		a.controller.Handle(now, event)
 	}

@@ -52,7 +52,9 @@ func New(s settings.Settings, binary string, release engine.Release, children *p
 	a.server = server.New(server.Options{
 		Settings: s, Binary: binary, Release: release, Children: children, Dir: dir, Shared: &a.shared.Store, Log: log, Output: output, Report: a.observe,
 	})
-	a.controller = controller.New(controller.Options{Settings: s, Release: release, Log: log, Server: a.server, Workers: workers{a}}, start, clock.Now())
+	now, jumps := clock.Read()
+	a.jumps = jumps
+	a.controller = controller.New(controller.Options{Settings: s, Release: release, Log: log, Server: a.server, Workers: workers{a}}, start, now)
 	return a
 }
 

@@ -194,6 +194,9 @@ func (c *Controller) handle(event any) {
 		c.updatePeerIPs()
 	case mastership.HandoverEnded:
 		c.handedOver(e)
+	case mastership.ClockJumped:
+		c.postponeQueries(e.By)
+		c.step(e)
 	case NotMaster:
 		c.refreshRoutes()
 	case Second:

@@ -70,6 +70,13 @@ func (c *Controller) addQuery(r Incoming) {
 	c.answerQueries()
 }
 
+// postponeQueries keeps a jump of the clock out of ShardReport.Waited, by which the other shard lengthens the lease.
+func (c *Controller) postponeQueries(by time.Duration) {
+	for i := range c.queries {
+		c.queries[i].at += by
+	}
+}
+
 // answerQueries answers all queries as soon as one is due. So the number of shards does not change how often the
 // pod wakes up.
 func (c *Controller) answerQueries() {

@@ -26,3 +26,14 @@ func TestReportsALeaseThatEnds(t *testing.T) {
 	require.Greater(t, left, MaxQueryWait)
 	require.Less(t, left, mastership.LeaseTime)
 }
+
+// Another shard adds the time that its query has waited to the lease. A jump of this pod's clock is no such time.
+func TestQueryDoesNotWaitDuringAJump(t *testing.T) {
+	c, _ := newController(settings.Settings{Election: settings.Election{Failover: true}})
+	in := Incoming{Envelope{Query: &ShardQuery{}}, make(chan Envelope, 1)}
+	c.Handle(time.Second, in)
+	c.Handle(3*time.Second, mastership.ClockJumped{By: 2 * time.Second})
+	c.Handle(3*time.Second+MaxQueryWait, mastership.Tick{})
+	require.Len(t, in.Answer, 1)
+	require.Equal(t, MaxQueryWait, (<-in.Answer).Report.Waited)
+}
