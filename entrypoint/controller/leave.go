@@ -48,6 +48,9 @@ const stopMargin = time.Second
 
 // beginStop handles SIGTERM. The machine decides when the pod may exit.
 func (c *Controller) beginStop() {
+	if c.leaving.exiting {
+		return
+	}
 	c.leaving.deadline = c.now + max(c.Settings.GracePeriod-graceMargin, 1)
 	c.leaving.unused = c.neverUsed()
 	last := c.timeToServe()

@@ -39,3 +39,12 @@ func TestReplacedPodLeaves(t *testing.T) {
 	c.Handle(time.Second, Delivered{To: "b-0", Answer: Envelope{Sender: Peer{Name: "b-0"}, Replaced: true}})
 	require.True(t, o.stopped)
 }
+
+// The kubelet of a node that has come back tells the pod to stop, too. It must not send messages again then.
+func TestReplacedPodStaysSilent(t *testing.T) {
+	c, _ := newController(settings.Settings{Home: "a-0", GracePeriod: time.Hour, Election: settings.Election{Failover: true}})
+	c.Handle(time.Second, Delivered{To: "b-0", Answer: Envelope{Sender: Peer{Name: "b-0"}, Replaced: true}})
+	before := c.leaving
+	c.Handle(2*time.Second, Stop{})
+	require.Equal(t, before, c.leaving)
+}

@@ -4,12 +4,14 @@ package controller
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/backup"
 	"github.com/helm-valkey/helm-valkey/entrypoint/cluster"
 	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
+	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
 )
 
 func TestChooseBackup(t *testing.T) {
@@ -65,4 +67,12 @@ func TestSettleRestore(t *testing.T) {
 	c.settleRestore()
 	require.Empty(t, c.restoredBackup())
 	require.Zero(t, saved.last)
+}
+
+// A pod that stops during a restore hands nothing over. So its server must not become master, and accept writes.
+func TestRestoreEndsWithItsPod(t *testing.T) {
+	c, _ := newController(settings.Settings{Election: settings.Election{Failover: true}})
+	c.restore, c.leaving.unused = restore{due: true}, true
+	c.Handle(time.Second, Fetched{Empty: true})
+	require.False(t, c.restore.settled)
 }
