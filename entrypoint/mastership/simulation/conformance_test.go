@@ -292,15 +292,18 @@ func (p *processes) end(n int, clean bool) {
 	}
 }
 
-// waitForFiles waits until a replica has written its append-only file anew, as it does after a full sync.
+// waitForFiles waits for the child processes that a server starts for a full sync, and after one.
 func (p *processes) waitForFiles(n int) {
 	require.Eventually(p.t, func() bool {
 		i := info.Parse(p.do(n, "INFO", "persistence"))
-		return !i.Is("aof_rewrite_in_progress") && !i.Is("aof_rewrite_scheduled")
+		return !i.Is("rdb_bgsave_in_progress") && !i.Is("aof_rewrite_in_progress") && !i.Is("aof_rewrite_scheduled")
 	}, patience, 10*time.Millisecond)
 }
 
-func (p *processes) save(n int) { p.do(n, "SAVE") }
+func (p *processes) save(n int) {
+	p.waitForFiles(n)
+	p.do(n, "SAVE")
+}
 
 func (p *processes) do(n int, args ...string) string {
 	reply, err := p.all[n].conn.Do(p.t.Context(), args...)
