@@ -37,7 +37,8 @@ const (
 // endpoint until the others don't need it.
 func (m *Machine) handleStop(e Stop) {
 	m.leaving.deadline, m.leaving.toldAt = max(e.Deadline, 1), m.now
-	m.out.Snapshot = m.role == master && m.handoverTarget() == ""
+	// A pod without peers exits at once, and saves then if its persistence asks for it.
+	m.out.Snapshot = m.role == master && len(m.peers) > 0 && m.handoverTarget() == ""
 }
 
 func (m *Machine) stepLeaving() {

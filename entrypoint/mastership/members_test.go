@@ -412,6 +412,15 @@ func TestFormerMasterReplicatesBeforeItLeaves(t *testing.T) {
 	}
 }
 
+// Without persistence, such a snapshot would bring the data back after a restart, but only if it was finished in time.
+func TestPodWithoutPeersOrdersNoSnapshot(t *testing.T) {
+	now := 2 * LeaseTime
+	m := leaderOf(listOf(map[string]string{"a": "vd"}), now)
+	out := m.Step(now, Stop{Deadline: now + time.Hour})
+	require.True(t, out.Exit)
+	require.False(t, out.Snapshot)
+}
+
 // A pod that joins one that is alone, and is lost before it knows, is removed again.
 func TestGoesOnWithoutTheOneThatJustJoined(t *testing.T) {
 	now := 2 * LeaseTime
