@@ -218,7 +218,7 @@ func (f *fake) info() string {
 	if f.least > 0 {
 		extra += "min_slaves_good_slaves:0\r\n"
 	}
-	return fmt.Sprintf("redis_version:7.2.4\r\nvalkey_version:9.1.2\r\nrun_id:%d\r\nslave_repl_offset:%d\r\nrole:%s\r\n%sconnected_slaves:%d\r\nmaster_failover_state:%s\r\nmaster_replid:%s\r\nmaster_replid2:%s\r\nmaster_repl_offset:%d\r\nsecond_repl_offset:%d\r\ndb0:keys=%d\r\nrdb_saves:%d\r\nrdb_last_bgsave_status:ok\r\naof_enabled:%d\r\naof_last_write_status:%s\r\n",
+	return fmt.Sprintf("redis_version:7.2.4\r\nvalkey_version:9.1.2\r\nrun_id:%d\r\nslave_repl_offset:%d\r\nrole:%s\r\n%sconnected_slaves:%d\r\nmaster_failover_state:%s\r\nmaster_replid:%s\r\nmaster_replid2:%s\r\nmaster_repl_offset:%d\r\nsecond_repl_offset:%d\r\nrepl_backlog_active:1\r\ndb0:keys=%d\r\nrdb_saves:%d\r\nrdb_last_bgsave_status:ok\r\naof_enabled:%d\r\naof_last_write_status:%s\r\n",
 		os.Getpid(), f.offset, role, extra, n, f.failover, f.replid, f.previous, f.offset, f.second, f.keys, f.saves, len(f.disk)-2, f.disk)
 }
 

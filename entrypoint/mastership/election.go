@@ -217,7 +217,7 @@ func (m *Machine) handleVote(p *peer, e *Message) {
 		return
 	}
 	p.vote, p.voterState = true, e.State
-	p.reply = reply{state: e.State, echo: e.Echo, at: e.At, arrived: m.now, promised: e.Echo + VoteTime - Drift}
+	p.reply = reply{state: e.State, echo: e.Echo, at: e.At, clock: e.Clock, arrived: m.now, promised: e.Echo + VoteTime - Drift}
 }
 
 // becomeMaster makes the candidate master. Its data is the data of the release from now on.

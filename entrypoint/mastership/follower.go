@@ -39,16 +39,23 @@ func (m *Machine) handleHeartbeat(e *Message) {
 // applyLease applies the lease of a heartbeat.
 func (m *Machine) applyLease(e *Message) {
 	f, r, l := &m.following, &m.record, &e.Lease
-	if e.Echo > m.startedAt && e.Echo <= m.now {
+	// The master may have last heard an earlier pod or process of this name, whose times mean nothing here.
+	heard := l.For == m.config.ID
+	if heard {
 		f.relayUntil = e.Echo + l.Left
 	}
-	if m.frozen && l.Spare && e.Echo >= m.leaderSince {
+	if m.frozen && l.Spare && heard && e.Echo >= m.leaderSince {
 		// The old master's server must not execute commands that wait in its sockets.
 		m.frozen, m.out.Kill = false, true
 	}
 	if l.Cleared != 0 && l.Cleared == r.Losses && l.Cleared != r.Cleared {
 		r.Cleared = l.Cleared
 		m.out.Save = true
+	}
+	if !l.Alone {
+		m.aloneSince = 0
+	} else if m.aloneSince == 0 || r.Stream.Term != e.Term {
+		m.aloneSince = m.now
 	}
 	if s := r.Stream; l.History != "" && (s.Term != e.Term || s.History != l.History) {
 		r.Stream = Stream{e.Term, l.History, l.Offset}
@@ -59,8 +66,7 @@ func (m *Machine) applyLease(e *Message) {
 	}
 	f.answerDue = l.Poll
 	m.out.Poll = m.out.Poll || l.Poll
-	// If the master does not know yet that this pod has to stop, it means the previous pod of this name.
-	m.leaving.allowed = l.Go && m.leaving.deadline > 0 && e.Echo >= m.leaving.toldAt && e.Echo <= m.now
+	m.leaving.allowed = l.Go && m.leaving.deadline > 0 && heard && e.Echo >= m.leaving.toldAt
 	m.updateSynced()
 }
 

@@ -27,6 +27,7 @@ type Machine struct {
 	role        role
 	leader      string        // the master that this pod follows; "" if none
 	leaderSince time.Duration // since when leader has this value
+	aloneSince  time.Duration // since when the master of Record.Stream says Lease.Alone; 0: it does not
 	votedFor    string        // the pod that has this pod's vote, or its promise not to elect another one ...
 	votedUntil  time.Duration // ... until then
 	successor   string        // the pod that takes over in a handover; it has everything
@@ -76,6 +77,7 @@ type reply struct {
 	state    State
 	echo     time.Duration // when the message that it answers was sent, by this pod's clock
 	at       time.Duration // when it was sent, by the peer's clock
+	clock    uint64        // see Message.Clock
 	arrived  time.Duration // by this pod's clock
 	promised time.Duration // until then it votes for no other pod
 	stored   Version       // of the list of members that it has saved
@@ -255,7 +257,7 @@ func (m *Machine) valid(e *Message) bool {
 
 // send completes a message and adds it to the effects.
 func (m *Machine) send(e Message) {
-	e.From, e.At, e.Promised = m.config.Pod, m.now, m.record.Promised
+	e.From, e.At, e.Clock, e.Promised = m.config.Pod, m.now, m.config.ID, m.record.Promised
 	switch e.Kind {
 	case Heartbeat:
 		e.Members = m.record.Members

@@ -81,6 +81,19 @@ func TestJumpOfTheClockEndsNoPromise(t *testing.T) {
 	require.Equal(t, "a", m.Status().Leader)
 }
 
+// The clock of a pod that was replaced may have shown almost the same time. Its lease would last too long here.
+func TestTakesNoLeaseOfAnEarlierProcess(t *testing.T) {
+	now := 2 * LeaseTime
+	for _, clock := range []uint64{6, 7} {
+		m := New(Config{Pod: "b", ID: 7, Failover: true}, Record{ID: 1, Members: three}, 0)
+		out := m.Step(now, &Message{
+			Kind: Heartbeat, From: "a", To: "b", Term: term(1, "a"), Promised: term(1, "a"), At: 1, Echo: now, Members: three, Lease: Lease{For: clock, Left: LeaseTime},
+		})
+		require.Equal(t, clock == 7, m.Target().Until > now)
+		require.EqualValues(t, 7, answers(out, Answer)[0].Clock)
+	}
+}
+
 // Pods wait a moment for others that may have more data, but not for a master that was silent for a whole lease.
 func TestWaitsNoLongerForASilentMaster(t *testing.T) {
 	now := 2 * LeaseTime

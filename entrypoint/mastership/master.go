@@ -146,7 +146,7 @@ func (m *Machine) heartbeatNow() {
 func (m *Machine) heartbeatFor(p *peer, poll bool) Message {
 	e := Message{Kind: Heartbeat, To: p.Name, Term: m.record.Promised, Echo: p.at}
 	e.Lease = Lease{
-		Left: m.left(p), Acks: m.acks(), Cleared: p.cleared, Poll: poll,
+		For: p.clock, Left: m.left(p), Acks: m.acks(), Cleared: p.cleared, Poll: poll,
 		Join:  p.joined && !p.mayLeave && m.record.History != "",
 		Spare: m.inSync(p) >= m.replicas(),
 		Hung:  m.hungSince > 0,
@@ -183,7 +183,7 @@ func (m *Machine) handleAnswer(p *peer, e *Message) {
 	}
 	first := p.at == 0
 	p.reply = reply{
-		state: e.State, echo: e.Echo, at: e.At, arrived: m.now, promised: e.Echo + LeaseTime - Drift,
+		state: e.State, echo: e.Echo, at: e.At, clock: e.Clock, arrived: m.now, promised: e.Echo + LeaseTime - Drift,
 		stored: e.Members.Version, agrees: e.Successor == p.Name,
 	}
 	if first {

@@ -10,6 +10,8 @@ type Message struct {
 	Term Term          `json:"term,omitzero"`  // of the master or candidate that it is about
 	At   time.Duration `json:"at,omitempty"`   // when it was sent, by the sender's clock
 	Echo time.Duration `json:"echo,omitempty"` // At of the message that this one answers; in a Heartbeat, of the last Answer
+	// Clock is the sender's Config.ID. Times of different clocks can't be compared.
+	Clock uint64 `json:"clock,omitempty"`
 
 	Promised Term    `json:"promised,omitzero"` // the latest term that the sender voted for or followed
 	Members  Members `json:"members,omitzero"`  // the sender's list of members; in an Answer only its Version
@@ -68,6 +70,7 @@ func (s State) compare(t State) int {
 
 // Lease is what a heartbeat grants to a follower, and what the follower needs to know.
 type Lease struct {
+	For     uint64        `json:"for,omitempty"`     // the Clock that Echo is from
 	Left    time.Duration `json:"left,omitempty"`    // how long after Echo the follower's write endpoint may relay replies
 	Acks    int           `json:"acks,omitempty"`    // how many replicas confirm a write
 	History string        `json:"history,omitempty"` // the master's replication id: empty until it is promoted

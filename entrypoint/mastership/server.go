@@ -1,6 +1,7 @@
 package mastership
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"time"
@@ -18,13 +19,9 @@ func (m *Machine) updateServer(e *Server) {
 		m.server.Asked, m.server.Process, m.server.State = e.Asked, e.Process, e.State
 		return
 	}
+	m.adoptHistory(e)
 	m.server = *e
 	f := &m.following
-	if s := &m.record.Stream; f.heartbeat.Lease.Alone && e.Resynced >= m.leaderSince && e.Source == s.Term.Pod && s.Term == m.record.Promised {
-		// A server changes its replication id when it gets its first replica. The master may not have reported
-		// the new id yet.
-		s.History, s.Offset = e.History, e.Offset
-	}
 	switch {
 	case m.role == master && e.Process == m.leading.process:
 		// The master's data is the data of the release.
@@ -35,7 +32,7 @@ func (m *Machine) updateServer(e *Server) {
 		}
 	case e.Process != m.restart.checked:
 		m.restart.checked = e.Process
-		if h := m.record.History; h != e.History && h != e.Before && h != "" || e.Empty && !m.record.intact() {
+		if h := m.record.History; h != e.History && h != e.Before && h != "" && !m.loadedOwnLog(e) || e.Empty && !m.record.intact() {
 			// The server loaded an older snapshot, one of another history, or one from during a full sync.
 			m.recordLoss(e.Asked)
 			m.record.Synced = Term{}
@@ -66,6 +63,21 @@ func (m *Machine) updateServer(e *Server) {
 		f.answerDue = f.polled != f.heartbeat.At
 		m.sendAnswer()
 	}
+}
+
+// adoptHistory takes the master's replication id from a full sync that has just ended. A server changes its id when it gets
+// its first replica, and the master may fail before it reports the new one. This pod may have given it up and detached by now.
+func (m *Machine) adoptHistory(e *Server) {
+	s := &m.record.Stream
+	if m.aloneSince > 0 && e.Resynced >= m.aloneSince && cmp.Or(e.Source, m.server.Source) == s.Term.Pod && s.Term == m.record.Promised {
+		s.History, s.Offset = e.History, e.Offset
+	}
+}
+
+// loadedOwnLog reports whether a restarted server loaded the append-only file that it wrote as master. No full sync has
+// replaced that, so it is the same history even if the record has missed a change of the replication id.
+func (m *Machine) loadedOwnLog(e *Server) bool {
+	return e.Logged && m.record.Synced == m.record.Promised && m.record.Synced.Pod == m.config.Pod
 }
 
 // handleRestart records whether a new server process started with all data of the one before.

@@ -197,6 +197,31 @@ func TestSyncedBeforeTheMasterToldOfItsHistory(t *testing.T) {
 	}
 }
 
+// The same holds if the pod has given the master up, and detached its server, before a poll shows the end of the full sync.
+func TestSyncedJustBeforeTheMasterFailed(t *testing.T) {
+	now := 2 * LeaseTime
+	m := New(Config{Pod: "b", Failover: true}, Record{ID: 1, Members: three, Process: 1}, 0)
+	m.Step(now, &Message{
+		Kind: Heartbeat, From: "a", To: "b", Term: term(2, "a"), Promised: term(2, "a"), At: 1, Members: three,
+		Lease: Lease{Join: true, History: "promoted", Offset: 1, Alone: true},
+	})
+	m.Step(now, &Server{Asked: now, Process: 1, State: Up, Since: 1, Source: "a", Syncing: true})
+	m.Step(now+LeaseTime, Tick{})
+	require.Empty(t, m.Status().Leader)
+	m.Step(now+LeaseTime, &Server{Asked: now + LeaseTime, Process: 1, State: Up, Since: 1, Resynced: now, History: "first replica", Offset: 90})
+	require.Equal(t, Position{term(2, "a"), 90}, m.position())
+}
+
+// A master may restart before its record has the new id. If its data had no position then, an outdated replica would be elected.
+func TestRestartsBeforeItSavedItsNewHistory(t *testing.T) {
+	now := 2 * LeaseTime
+	for _, pod := range []string{"a", "b"} {
+		m := New(Config{Pod: pod, Failover: true}, Record{ID: 1, Promised: term(2, "a"), Members: three, Synced: term(2, "a"), History: "promoted", Process: 1}, 0)
+		m.Step(now, &Server{Asked: now, Process: 2, State: Up, Since: 2, Logged: true, History: "first replica", Offset: 90})
+		require.Equal(t, pod == "a", m.position() == Position{term(2, "a"), 90}, "a replica may have copied any history")
+	}
+}
+
 // A master may hear that its first replica is in sync before it sees the new id itself. Until then it has to tell the
 // other replicas that its id will change.
 func TestTellsThatItsHistoryGetsAnotherID(t *testing.T) {
@@ -216,7 +241,7 @@ func TestSyncsFromALaterMastershipOfTheSamePod(t *testing.T) {
 	m := New(Config{Pod: "b", Failover: true}, Record{
 		ID: 1, Promised: term(2, "b"), Members: three, Synced: term(2, "b"), History: "own", Stream: Stream{term(1, "a"), "first", 1}, Process: 1,
 	}, 0)
-	m.following.heartbeat.Lease.Alone = true
+	m.aloneSince = 1
 	own := Server{Asked: now, Process: 1, State: Up, Since: 1, Source: "a", History: "own", Offset: 100}
 	m.Step(now, &own)
 	own.Resynced, own.History = now-1, "third"

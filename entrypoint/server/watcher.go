@@ -34,6 +34,7 @@ type watcher struct {
 	changingSince  time.Duration // since when something is about to change; 0: nothing is
 	silence        silence
 	disk           diskState
+	wasReplica     bool          // at the last poll, and had loaded its data
 	externalLogin  bool          // it logs in to an external master
 	appliedUsers   *users        // the last ones that the server got
 	masterPassword string        // with which the server logs in to its master
@@ -120,6 +121,7 @@ func (w *watcher) interval() time.Duration {
 func (w *watcher) readStatus(asked time.Duration) error {
 	before := w.status.Info
 	now, err := w.readInfo()
+	replica := now["role"] == "slave" // before readCluster changes that
 	if err == nil && w.settings.Sharded() {
 		err = w.readCluster(now)
 	}
@@ -130,9 +132,9 @@ func (w *watcher) readStatus(asked time.Duration) error {
 	if before == nil {
 		w.status.firstHistory = now["master_replid"]
 	}
-	// A replica's position changes only at the end of a full sync, even if the link is lost before the next poll.
-	moved := now["master_replid"] != before["master_replid"] || now["master_repl_offset"] != before["master_repl_offset"]
-	w.status.SyncDropped = !w.status.Linked() && (w.status.SyncDropped && !moved || w.status.Syncing() && now.Is("loading"))
+	loads := w.status.Syncing() && now.Is("loading")
+	w.status.SyncDropped = replica && !hasBacklog(now) && (loads || w.status.SyncDropped || w.wasReplica && emptied(before, now))
+	w.wasReplica = replica && !w.status.Loading()
 	if before != nil && w.status.replica() && now["master_replid"] != before["master_replid"] && now["master_replid2"] != before["master_replid"] {
 		w.status.Resynced = w.status.syncAfter
 	}
@@ -146,6 +148,16 @@ func (w *watcher) readStatus(asked time.Duration) error {
 	return nil
 }
 
+// hasBacklog reports whether a server keeps the end of its replication stream. A replica does from its first link on, until a
+// full sync drops its data.
+func hasBacklog(i info.Info) bool { return i.Is("repl_backlog_active") }
+
+// emptied reports whether a replica without a backlog has dropped its data since the last poll, for a full sync that failed at once.
+func emptied(before, now info.Info) bool {
+	moved := now["master_replid"] != before["master_replid"] || now["master_repl_offset"] != before["master_repl_offset"]
+	return !now.HasData() && (before.HasData() || hasBacklog(before) || moved)
+}
+
 // readInfo reads the state of the replication, and once in a while everything.
 func (w *watcher) readInfo() (info.Info, error) {
 	before := w.status.Info
@@ -155,10 +167,10 @@ func (w *watcher) readInfo() (info.Info, error) {
 			return nil, err
 		}
 		now := info.Parse(reply.Str)
-		if now["master_replid"] == before["master_replid"] {
+		if now["master_replid"] == before["master_replid"] && (now["role"] == "master" || hasBacklog(now) || !before.HasData()) {
 			return before.With(now), nil
 		}
-		// After a full sync it has other keys.
+		// A full sync may have replaced or dropped its keys.
 	}
 	w.fullInfoAt = w.now()
 	reply, err := w.do("INFO")

@@ -80,6 +80,7 @@ func (s *valkey) info() string {
 		field("master_replid2", s.replid2)
 		field("second_repl_offset", strconv.FormatInt(s.second, 10))
 	}
+	field("repl_backlog_active", strconv.Itoa(count(s.backlog != noBacklog)))
 	if s.data != 0 {
 		field("db0", "keys=1")
 	}

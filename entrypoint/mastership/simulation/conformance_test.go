@@ -153,8 +153,8 @@ func (o observer) describe(remember bool) (lines string) {
 				role += fmt.Sprintf(" of %c, link %s", 'a'+source, i["master_link_status"])
 			}
 		}
-		lines += fmt.Sprintf("%c: %s, %d writes, history %d after %d, %s replicas, served %d full and %d partial syncs\n", 'a'+n, role, writes,
-			number(i["master_replid"]), number(i["master_replid2"]), i["connected_slaves"], i.Int("sync_full"), i.Int("sync_partial_ok"))
+		lines += fmt.Sprintf("%c: %s, %d writes, history %d after %d, backlog %s, %s replicas, served %d full and %d partial syncs\n", 'a'+n, role, writes,
+			number(i["master_replid"]), number(i["master_replid2"]), i["repl_backlog_active"], i["connected_slaves"], i.Int("sync_full"), i.Int("sync_partial_ok"))
 	}
 	return lines
 }

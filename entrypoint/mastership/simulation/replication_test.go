@@ -167,7 +167,8 @@ func (s *valkey) fromSource(m *packet) {
 	case carryOn:
 		if m.full {
 			if s.syncs = true; w.flushes {
-				s.data, s.dropped = 0, true
+				s.drop()
+				s.data, s.dropped, s.backlog = 0, true, noBacklog
 			}
 			return
 		}
