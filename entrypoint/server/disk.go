@@ -18,6 +18,7 @@ type diskState struct {
 	saving         data.Position // what the snapshot that is being saved will have; if the server accepts more writes, it needs another
 	awaitsSnapshot bool          // each poll reads the complete INFO
 	retryAt        time.Duration // when to try again after a snapshot that failed
+	retries        int           // since the disk fails
 	kept           bool          // the data that this process started with is saved in a separate file
 	recorded       time.Duration // fullInfoAt of the last status that was recorded
 	dropped        bool          // the snapshot of a restored backup is deleted
@@ -46,7 +47,7 @@ func (w *watcher) persist() {
 		w.status.ReadOnly = readOnly
 	}
 	if !w.diskFails() {
-		w.status.UnwritableSince = 0
+		w.status.UnwritableSince, w.disk.retries = 0, 0
 	} else if w.status.UnwritableSince == 0 {
 		w.status.UnwritableSince = w.now()
 	}
@@ -56,14 +57,15 @@ func (w *watcher) persist() {
 	case !w.status.Master() && !w.status.Linked():
 	case !w.status.Master() && aof && w.status.UnwritableSince > 0 && w.freeDisk():
 	case w.disk.suspended || w.status.Master() && w.suspendPersistence():
+	case aof && i["aof_last_bgrewrite_status"] == "err" && !hasChild(i) && w.mayRetry():
+		w.command("BGREWRITEAOF") // by itself, the server waits for up to an hour after three failures
 	case savesFile(i):
 	case w.snapshotDue.CompareAndSwap(true, false):
 		w.command("BGSAVE")
 	case mode == settings.AOF && !aof:
 		w.command("CONFIG", "SET", "appendonly", "yes")
-	case mode == settings.RDB && w.status.UnwritableSince > 0 && w.now() >= w.disk.retryAt && w.dir.IsFree(i.Int("used_memory_dataset")):
-		w.disk.retryAt = w.now() + retrySnapshot
-		w.command("BGSAVE") // to find out now whether the disk works again
+	case mode == settings.RDB && w.mayRetry():
+		w.command("BGSAVE")
 	case mode == settings.RDB && w.disk.history != history && (w.status.Master() || w.settings.Role == settings.Master || aof):
 		if w.command("BGSAVE") {
 			w.disk.history = history
@@ -71,6 +73,17 @@ func (w *watcher) persist() {
 	case mode != settings.AOF && aof && i["rdb_last_bgsave_status"] == "ok":
 		w.command("CONFIG", "SET", "appendonly", "no")
 	}
+}
+
+// mayRetry reports whether it is time to find out if a disk that failed works again.
+func (w *watcher) mayRetry() bool {
+	if w.status.UnwritableSince == 0 || w.now() < w.disk.retryAt || !w.dir.IsFree(w.status.Info.Int("used_memory_dataset")) {
+		return false
+	}
+	// Each attempt forks the server, and may fail for another reason than space.
+	w.disk.retryAt = w.now() + min(retrySnapshot<<min(w.disk.retries, 4), time.Minute)
+	w.disk.retries++
+	return true
 }
 
 // diskFails reports whether the server refuses writes because its disk is full or broken, or would if it were master.
@@ -139,9 +152,11 @@ func (w *watcher) freeDisk() bool {
 	return true
 }
 
-// savesFile reports whether the server writes a file in the background.
-func savesFile(i info.Info) bool {
-	return i.Is("rdb_bgsave_in_progress") || i.Is("aof_rewrite_in_progress") || i.Is("aof_rewrite_scheduled")
+// savesFile reports whether the server writes a file in the background, or is about to.
+func savesFile(i info.Info) bool { return hasChild(i) || i.Is("aof_rewrite_scheduled") }
+
+func hasChild(i info.Info) bool {
+	return i.Is("rdb_bgsave_in_progress") || i.Is("aof_rewrite_in_progress")
 }
 
 // saveDetached starts a snapshot of a server without a master. A server that answers no reads refuses BGSAVE, too.

@@ -150,6 +150,13 @@ func TestNoReplicaOfAFullDisk(t *testing.T) {
 				return nil
 			})
 			r.Leader().Do("SET", "later", "value")
+			// By itself, the server tries again only after a minute then.
+			release.Eventually(t, release.Patience, "rewrites that fail", func() error {
+				if persistence == "aof" && !strings.Contains(r.Master.Log(), "has repeatedly failed") {
+					return errors.New("not yet")
+				}
+				return nil
+			})
 			mend()
 			waitHome(t, r)
 			require.EqualValues(t, 2, r.Master.Do("EXISTS", "key", "later").Int)
