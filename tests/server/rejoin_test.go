@@ -103,7 +103,7 @@ func TestNoFailbackWhileAPodIsMissing(t *testing.T) {
 	load := r.LoadWith(r.Clients())
 	r.WaitAcknowledged(load, 50)
 	require.Zero(t, r.Master.Delete())
-	require.Zero(t, r.Others(r.Master, r.Leader())[0].Terminate())
+	r.Others(r.Master, r.Leader())[0].Terminate() // at the end of its grace period: on a busy machine, its server may be killed
 	r.Master.Create()
 	r.Master.WaitReady()
 	stays(t, r, 3*time.Second)
