@@ -300,7 +300,7 @@ func (m *Machine) holders(offset int64, except *peer) (have, all int) {
 		if p == nil || p == except || !member.Data {
 			continue
 		}
-		if p.forgot(member) {
+		if p.forgot(member) || !m.config.Failover && p.removed() && m.now-p.echo >= removeAfter {
 			continue
 		}
 		all++
