@@ -29,6 +29,9 @@ func NextMove(self string, expected []string, nodes []Node, view View) (move Mov
 	if obstacle = s.obstacle(); obstacle != "" {
 		return Move{}, obstacle
 	}
+	if i := slices.IndexFunc(s.nodes, func(n Node) bool { return n.Follows == own.ID && len(n.Lost) > 0 }); i >= 0 {
+		return Move{}, s.nodes[i].Pod + " does not reach all masters" // it may not hear of the move: see dropMoved
+	}
 	if move, ok := s.halfMoved(); ok {
 		return move, ""
 	}
@@ -46,6 +49,14 @@ func NextMove(self string, expected []string, nodes []Node, view View) (move Mov
 	}
 	n = min(n, own.Slots.Len())
 	return Move{To: s.masterOf(to), Slots: own.Slots.Part(own.Slots.Len()-n, n)}, ""
+}
+
+// LostTarget reports whether the server that gets the slots may have been replaced as master. The keys would be lost with it. A
+// server that is just too busy to answer is still the target.
+func (m Move) LostTarget(nodes []Node) bool {
+	return slices.ContainsFunc(nodes, func(n Node) bool {
+		return n.Age <= maxReportAge && Shard(n.Pod) == Shard(m.To.Pod) && (n.ID == m.To.ID) != (n.Master && n.Ready)
+	})
 }
 
 // surplus returns all shards, and by how many slots each one exceeds its share. The number is negative for a shard that has
@@ -102,10 +113,10 @@ func (s *clusterState) slotCounts() (map[string]int, bool) {
 	return have, total == slot.Count
 }
 
-// inSync reports whether all of a shard's pods are in sync. Otherwise the loss of one pod could lose the keys that move
-// there.
+// inSync reports whether all of a shard's pods are in sync, and stay. Otherwise the loss of one pod could lose the keys that
+// move there.
 func (s *clusterState) inSync(shard string) bool {
-	return !slices.ContainsFunc(s.nodes, func(n Node) bool { return Shard(n.Pod) == shard && !n.Ready })
+	return !slices.ContainsFunc(s.nodes, func(n Node) bool { return Shard(n.Pod) == shard && (!n.Ready || n.Leaving) })
 }
 
 // nextTransfer returns which shard gets slots from this one next, and how many slots. Surplus is negative for a

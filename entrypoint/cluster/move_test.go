@@ -40,6 +40,9 @@ func TestNextMove(t *testing.T) {
 		{"the shard to go has given everything", []string{"0-5461", "", "5462-16383"}, func(s *scene) { s.wants(1) }, "", ""},
 		{"the master isn't elected", grown, func(s *scene) { s.node("a-1-0").Master = false }, "", ""},
 		{"a replica of the new shard isn't in sync", grown, func(s *scene) { s.node("a-3-1").Ready = false }, "", ""},
+		{"the master has no lease", grown, func(s *scene) { s.node("a-1-0").Ready = false }, "", ""},
+		{"a pod of the new shard has to stop", grown, func(s *scene) { s.node("a-3-0").Leaving = true }, "", ""},
+		{"its replica does not reach a master", grown, func(s *scene) { s.node("a-1-1").Lost = map[string]slot.Set{"a-2": slot.All()} }, "", ""},
 		{"a replica elsewhere isn't in sync", grown, func(s *scene) { s.node("a-2-1").Ready = false }, "a-3-0", "9558-10922"},
 		{"the master that it replaced has not heard of that", grown, func(s *scene) { s.node("a-1-1").Slots = slots(t, "5462-10922") }, "", ""},
 		{"a pod is away", grown, func(s *scene) { s.node("a-2-1").Age = time.Minute }, "", ""},
@@ -58,6 +61,23 @@ func TestNextMove(t *testing.T) {
 			require.Equal(t, tt.to, move.To.ID)
 			require.Equal(t, tt.slots, move.Slots.String())
 		})
+	}
+}
+
+func TestLostTarget(t *testing.T) {
+	for name, tt := range map[string]struct {
+		change func(*scene)
+		lost   bool
+	}{
+		"all is well":             {func(*scene) {}, false},
+		"it is busy":              {func(s *scene) { s.node("a-2-0").Age = time.Minute }, false},
+		"it has no lease":         {func(s *scene) { s.node("a-2-0").Ready = false }, true},
+		"another pod was elected": {func(s *scene) { s.node("a-2-0").Age, s.node("a-2-1").Master = time.Minute, true }, true},
+	} {
+		s := newScene(t, even...)
+		move := Move{To: *s.node("a-2-0")}
+		tt.change(s)
+		require.Equal(t, tt.lost, move.LostTarget(s.nodes), name)
 	}
 }
 

@@ -33,12 +33,17 @@ type Node struct {
 	Ready  bool // a master that accepts writes, or a replica that is in sync with its master
 	Shards int  // how many shards should own slots, according to this pod: the first ones of the list
 
+	Leaving   bool `json:",omitzero"` // its pod was told to stop
+	Exporting bool `json:",omitzero"` // it moves slots to another shard, or did since its last poll: Slots may be outdated
+
 	// The rest is from the server's view: see Report.
 	Follows   string              `json:",omitzero"` // the master that it replicates, even if that is gone
 	Slots     slot.Set            `json:",omitzero"` // the slots that it serves
 	Owned     slot.Set            // the slots whose owner works
 	Lost      map[string]slot.Set `json:",omitempty"` // the slots whose owner has failed, by the owner's shard
 	Importing slot.Set            `json:",omitzero"`  // the slots that it is importing, key by key
+	Exported  slot.Set            `json:",omitzero"`  // the slots that it has just lost
+	Outdated  slot.Set            `json:"-"`          // the slots that its master has in its view, and no longer serves
 }
 
 // Report returns the part of a pod's report that comes from its server's view. Nodes are the reports of other pods. A
@@ -46,16 +51,22 @@ type Node struct {
 // the view, the slot has no owner.
 func (v View) Report(pod string, nodes []Node, now time.Duration) Node {
 	self := v.Self()
-	node := Node{ID: self.ID, Bus: self.Bus, Follows: self.Follows, Slots: self.Slots, Lost: map[string]slot.Set{}}
-	reported := map[string]slot.Set{}
+	node := Node{ID: self.ID, Bus: self.Bus, Follows: self.Follows, Slots: self.Slots, Exported: v.exported, Lost: map[string]slot.Set{}}
+	reported := map[string]Node{}
 	for _, n := range nodes {
 		if now-n.Age > v.Since+maxReportAge {
-			reported[n.ID] = n.Slots
+			reported[n.ID] = n
+		}
+		if n.ID == self.Follows && n.Master {
+			node.Outdated = v.Member(n.ID).Slots.And(n.Exported)
 		}
 	}
 	for _, m := range v.Members {
-		if slots, ok := reported[m.ID]; ok {
-			m.Slots = m.Slots.And(slots)
+		if n, ok := reported[m.ID]; ok {
+			if m.ID == self.Follows && n.Master {
+				node.Outdated = m.Slots.Without(n.Slots)
+			}
+			m.Slots = m.Slots.And(n.Slots)
 		}
 		if !m.Failed {
 			node.Owned = node.Owned.Or(m.Slots)
@@ -85,6 +96,9 @@ func (n Node) Abandoned(expected []string) string {
 // merge the two.
 const maxReportAge = 3 * time.Second
 
+// maxFailover is how long the last report of a master says which slots its successor should have.
+const maxFailover = 30 * time.Second
+
 // Shard returns the name of a pod's shard: "a-shard-1" for "a-shard-1-0", and for its host name.
 func Shard(pod string) string {
 	pod, _, _ = strings.Cut(pod, ".")
@@ -110,7 +124,10 @@ func Plan(self string, expected []string, nodes []Node, view View) [][]string {
 	if s.self.ID == "" || s.self.ID != view.Self().ID {
 		return nil // the report is older than the server
 	}
-	if commands := slices.Concat(s.meet(), s.forget(), s.endMoves()); len(commands) > 0 {
+	if slots := s.unknownSlots(); slots != (slot.Set{}) {
+		return s.claim(slots)
+	}
+	if commands := slices.Concat(s.meet(), s.forget(), s.endMoves(), s.dropMoved()); len(commands) > 0 {
 		return commands
 	}
 	return s.claimSlots()
@@ -123,6 +140,7 @@ type clusterState struct {
 	desiredShards []string // the shards that should own slots
 	silent        []string // the expected pods without a fresh report
 	nodes         []Node   // the newest report of each pod, if it is fresh
+	earlier       []Node   // the reports of masters that have just fallen silent
 	view          View
 
 	// Indexes of the nodes, of which a release can have hundreds.
@@ -139,6 +157,9 @@ func newClusterState(self string, expected []string, nodes []Node, view View) *c
 	hasReport := map[string]bool{}
 	newest := func(a, b Node) int { return cmp.Compare(a.Age, b.Age) }
 	for _, n := range slices.SortedStableFunc(slices.Values(nodes), newest) {
+		if n.Master && n.Age > maxReportAge && n.Age <= maxFailover {
+			s.earlier = append(s.earlier, n)
+		}
 		if n.Age > maxReportAge || n.ID == "" || hasReport[n.Pod] {
 			continue
 		}
@@ -237,6 +258,15 @@ func (s *clusterState) endMoves() [][]string {
 	return commands
 }
 
+// dropMoved makes a replica forget the slots that its master has moved to a server which this one does not hear. If it took
+// over with them, their new owner would delete their keys.
+func (s *clusterState) dropMoved() [][]string {
+	if s.self.Outdated == (slot.Set{}) {
+		return nil
+	}
+	return [][]string{ranges("DELSLOTSRANGE", s.self.Outdated)}
+}
+
 // claimSlots assigns slots to this pod's server that no server serves, or that only an earlier master of the shard serves.
 func (s *clusterState) claimSlots() [][]string {
 	if !s.isMaster() || s.obstacle() != "" {
@@ -252,6 +282,10 @@ func (s *clusterState) claimSlots() [][]string {
 	if slots == (slot.Set{}) {
 		return nil
 	}
+	return s.claim(slots)
+}
+
+func (s *clusterState) claim(slots slot.Set) [][]string {
 	var commands [][]string
 	if busy := s.view.Owned().And(slots); busy != (slot.Set{}) {
 		commands = append(commands, ranges("DELSLOTSRANGE", busy))
@@ -266,6 +300,26 @@ func ranges(command string, slots slot.Set) []string {
 		words = append(words, strconv.Itoa(r[0]), strconv.Itoa(r[1]))
 	}
 	return words
+}
+
+// unknownSlots returns the slots of the shard's last master that have no owner in this server's view. It took over right after
+// they were assigned. This can't wait for other servers: they may not know the owner either, and would take the slots.
+func (s *clusterState) unknownSlots() (slots slot.Set) {
+	if !s.isMaster() {
+		return slots
+	}
+	own := Shard(s.self.Pod)
+	for _, n := range slices.Concat(s.masters[own], s.earlier) {
+		if Shard(n.Pod) == own {
+			slots = slots.Or(n.Slots)
+		}
+	}
+	for shard, served := range s.serves {
+		if shard != own {
+			slots = slots.Without(served)
+		}
+	}
+	return slots.Without(s.view.Owned())
 }
 
 // leftSlots returns the slots that the shard's earlier master still serves. This pod's server took over before it knew of
@@ -294,12 +348,21 @@ func (s *clusterState) freeSlots() slot.Set {
 	for i := range own {
 		skip += lacks(i)
 	}
-	free := slot.All()
+	var served slot.Set
+	for _, slots := range s.serves {
+		served = served.Or(slots)
+	}
+	free := slot.All().Without(served)
 	for _, n := range s.nodes {
-		free = free.Without(n.Owned)
+		if n.Owned.Without(served) != (slot.Set{}) {
+			return slot.Set{} // a report is late: its shard's share would be skipped twice
+		}
 		for _, lost := range n.Lost {
 			free = free.Without(lost)
 		}
+	}
+	for _, n := range s.earlier {
+		free = free.Without(n.Slots)
 	}
 	return free.Part(skip, lacks(own))
 }
@@ -325,8 +388,10 @@ func (s *clusterState) inheritedSlots() slot.Set {
 	return slots
 }
 
-// isMaster reports whether this pod's server is its shard's master.
-func (s *clusterState) isMaster() bool { return s.self.Master && !s.view.Self().Replica }
+// isMaster reports whether this pod's server is its shard's master, and has the lease. Without it, another one may have newer keys.
+func (s *clusterState) isMaster() bool {
+	return s.self.Master && s.self.Ready && !s.view.Self().Replica
+}
 
 // obstacle returns why slots must not move yet, or "". Every shard that should own slots needs a master,
 // and all pods must agree on the number of shards. This server must reach all others, so that it knows

@@ -87,6 +87,14 @@ func (s *scene) replace(pod string) {
 	s.known()
 }
 
+// tookOver lets a master be the successor of a pod that is silent now. No view shows an owner of that pod's slots.
+func (s *scene) tookOver(pod, from string) {
+	old := s.node(from)
+	old.Master, old.Slots, old.Age = true, s.node(pod).Slots, 5*time.Second
+	s.node(pod).Slots, s.member(pod).Slots = slot.Set{}, slot.Set{}
+	s.known()
+}
+
 func (s *scene) view() View { return View{Members: s.members, Migrating: s.migrating} }
 
 func (s *scene) plan() string {
@@ -163,8 +171,14 @@ func TestPlan(t *testing.T) {
 			s.member("a-2-1").Follows, s.node("a-2-1").Follows = "new a-2-0", "new a-2-0"
 		}, ""},
 
+		{"it took over before it knew its master's slots", even, func(s *scene) { s.tookOver("a-1-0", "a-1-1") }, claim},
+		{"another shard's master did", []string{"0-5461", "", "5462-16383"}, func(s *scene) { s.tookOver("a-2-0", "a-2-1") }, ""},
+
+		{"its master has moved slots to a server that it does not hear", even, func(s *scene) { s.node("a-1-0").Outdated = slots(t, "7-9") }, "DELSLOTSRANGE 7 9"},
+
 		{"first start", nothing, func(s *scene) {}, claim},
 		{"first start, others were faster", []string{"0-5461", "", "10923-16383"}, func(s *scene) {}, claim},
+		{"first start, a view shows slots before their owner reports them", []string{"0-5461", "", ""}, func(s *scene) { s.node("a-0-0").Slots = slot.Set{} }, ""},
 		{"first start, a pod is reported twice", nothing, func(s *scene) {
 			old := *s.node("a-2-0")
 			old.ID, old.Age = "old", time.Second

@@ -84,12 +84,12 @@ func (m *machine) start(p *pod, dir string) {
 		_, err = started.Do("DBSIZE")
 		return err == nil
 	}, patience, 5*time.Millisecond)
-	p.server = started
+	p.process = started
 }
 
 // stop ends a pod's server, which saves its data.
 func (m *machine) stop(p *pod) {
-	server := p.server.(*process)
+	server := p.process
 	_, _ = server.Do("SHUTDOWN", "SAVE")
 	_ = server.command.Wait()
 }
@@ -132,7 +132,7 @@ func (m *machine) run(w *world) {
 func (m *machine) grow(w *world, shards int) {
 	m.Helper()
 	for _, name := range names(shards, 2)[len(w.pods):] {
-		p := &pod{name: name, heard: map[string]report{}}
+		p := &pod{name: name}
 		m.start(p, m.TempDir())
 		w.pods = append(w.pods, p)
 	}
@@ -158,7 +158,7 @@ func (m *machine) balance(w *world) {
 		for _, p := range w.pods {
 			m.poll(w)
 			w.act(p)
-			if move, _ := cluster.NextMove(p.name, p.expected, w.nodes(p), p.view); move.To.ID != "" {
+			if move, _ := cluster.NextMove(p.name, p.expected, w.nodes(), p.view); move.To.ID != "" {
 				err := m.move(p, move, limit)
 				m.Logf("%s gives %d slots to %s within %v: %v", p.name, move.Slots.Len(), move.To.Pod, limit, err)
 			}
@@ -246,7 +246,7 @@ func TestServersFormOneCluster(t *testing.T) {
 				m.stop(p)
 			}
 			for _, p := range w.pods {
-				m.start(p, p.server.(*process).dir)
+				m.start(p, p.process.dir)
 			}
 			m.run(w)
 			m.check(w)
@@ -331,7 +331,7 @@ func TestNewOwnerHasTheLaterEpoch(t *testing.T) {
 			m.send(w.pods[4], "CLUSTER", "BUMPEPOCH") // each bump needs another server that is ahead
 			time.Sleep(time.Millisecond)
 		}
-		nodes := w.nodes(source)
+		nodes := w.nodes()
 		to := nodes[slices.IndexFunc(nodes, func(n cluster.Node) bool { return n.Pod == target.name })]
 		move := cluster.Move{To: to, Slots: source.view.Self().Slots.Part(0, 1)}
 		require.NoError(m, m.move(source, move, patience))

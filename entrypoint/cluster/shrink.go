@@ -35,6 +35,13 @@ type Memory struct {
 	Limit int64 // 0: no limit, or the server evicts keys
 }
 
+// Shrunk reports whether these shards own all slots, and will keep them. They are among the first ones that stay. A master that
+// does not know yet that the others are removed may still move slots there.
+func Shrunk(stay int, shards []string, nodes []Node) bool {
+	keep := slices.DeleteFunc(slices.Clone(nodes), func(n Node) bool { return n.Exporting || n.Shards > stay })
+	return Missing(shards, keep) == 0
+}
+
 // Missing returns how many slots these shards do not own yet.
 func Missing(shards []string, nodes []Node) int {
 	missing := slot.All()

@@ -21,8 +21,9 @@ type View struct {
 	// Since is when the server first showed these owners of slots.
 	Since time.Duration
 	// Moved is when a slot last moved to or from the server's shard, as far as the server has seen.
-	Moved time.Duration
-	shard slot.Set // the slots of that shard
+	Moved    time.Duration
+	shard    slot.Set // the slots of that shard
+	exported slot.Set // the slots that the server has just lost
 }
 
 // Member is one node of a View.
@@ -130,6 +131,10 @@ func (v View) After(before View, now time.Duration) View {
 	if v.shard == before.shard && len(v.Migrating)+len(v.Importing) == 0 {
 		v.Moved = before.Moved
 	}
+	if v.exported = before.Self().Slots; now-before.Moved <= 2*maxReportAge {
+		v.exported = v.exported.Or(before.exported)
+	}
+	v.exported = v.exported.Without(v.Self().Slots)
 	return v
 }
 

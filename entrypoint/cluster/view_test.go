@@ -57,6 +57,21 @@ func TestReportOfOwners(t *testing.T) {
 	require.Equal(t, "0-7", owned(5*time.Second))
 	view = view.After(view, 2*time.Second)
 	require.Equal(t, "0-7", owned(5*time.Second), "nothing has changed")
+	view.Members[0].Follows = "b"
+	for master, moved := range map[bool]string{true: "8-9", false: ""} { // it may have restarted with an old file
+		require.Equal(t, moved, view.Report("a-1-0", []Node{{ID: "b", Master: master, Slots: slots(t, "0-7")}}, 5*time.Second).Outdated.String())
+	}
+}
+
+// The replica's own view is too new to tell that the master's report is newer.
+func TestReplicaHearsOfAMoveFromItsMaster(t *testing.T) {
+	view := func(owns string) View { return View{Members: []Member{{ID: "a", Self: true, Slots: slots(t, owns)}}} }
+	master := view("0-7").After(view("0-8").After(view("0-9").After(View{}, time.Second), 2*time.Second), 3*time.Second)
+	report := master.Report("a-1-0", nil, 3*time.Second)
+	report.Master = true
+	replica := View{Members: []Member{{ID: "a", Slots: slots(t, "0-9")}, {ID: "b", Self: true, Follows: "a"}}}.After(View{}, 3*time.Second)
+	require.Equal(t, "8-9", replica.Report("a-1-1", []Node{report}, 3*time.Second).Outdated.String())
+	require.Empty(t, view("0-7").After(master, time.Minute).Report("a-1-0", nil, time.Minute).Exported, "they may come back")
 }
 
 func TestMoved(t *testing.T) {

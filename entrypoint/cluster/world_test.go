@@ -1,3 +1,5 @@
+//go:build linux
+
 package cluster_test
 
 import (
@@ -9,22 +11,16 @@ import (
 	"github.com/helm-valkey/helm-valkey/entrypoint/cluster"
 )
 
-// server is a server that a pod commands: a real one, or the model's.
-type server interface {
-	Do(args ...string) (string, error)
-}
-
 // pod does what an agent does: it reports its server, follows its shard's elected master, and
 // sends what Plan says.
 type pod struct {
-	server
+	*process
 	name     string
 	ip       string
 	port     int
 	expected []string
 	shards   int // that are to have slots
 	view     cluster.View
-	heard    map[string]report // from other pods
 }
 
 // world is a release. Its shards elect by the number of keys.
@@ -34,8 +30,6 @@ type world struct {
 	reports map[string]report // by pod
 	now     time.Duration
 	log     func(format string, args ...any)
-	late    func() bool         // whether a report is late
-	distort func(*cluster.Node) // changes what pods hear
 }
 
 type report struct {
@@ -44,10 +38,7 @@ type report struct {
 }
 
 func newWorld(log func(string, ...any)) *world {
-	return &world{
-		elected: map[string]string{}, reports: map[string]report{}, log: log,
-		late: func() bool { return false }, distort: func(*cluster.Node) {},
-	}
+	return &world{elected: map[string]string{}, reports: map[string]report{}, log: log}
 }
 
 func names(shards, pods int) []string {
@@ -110,7 +101,7 @@ func (w *world) poll(p *pod) error {
 		return err
 	}
 	p.view = view.After(p.view, w.now)
-	n := p.view.Report(p.name, w.nodes(p), w.now)
+	n := p.view.Report(p.name, w.nodes(), w.now)
 	n.Pod, n.IP, n.Port = p.name, p.ip, p.port
 	n.Master = w.elected[cluster.Shard(p.name)] == p.name && !p.view.Self().Replica
 	n.Ready = n.Master || w.synced(p)
@@ -124,20 +115,14 @@ func (w *world) synced(p *pod) bool {
 	return ok && p.view.Self().Follows == master.ID && p.keys() == w.pod(master.Pod).keys()
 }
 
-// nodes is what a pod has heard.
-func (w *world) nodes(p *pod) []cluster.Node {
+// nodes returns the reports of all pods.
+func (w *world) nodes() []cluster.Node {
 	var nodes []cluster.Node
 	for _, other := range w.pods {
-		if r, ok := w.reports[other.name]; ok && (other == p || !w.late()) {
-			p.heard[other.name] = r
+		if r, ok := w.reports[other.name]; ok {
+			r.Age = w.now - r.at
+			nodes = append(nodes, r.Node)
 		}
-		r, ok := p.heard[other.name]
-		if !ok {
-			continue
-		}
-		r.Age = w.now - r.at
-		w.distort(&r.Node)
-		nodes = append(nodes, r.Node)
 	}
 	return nodes
 }
@@ -157,7 +142,7 @@ func (w *world) act(p *pod) {
 		}
 		w.command(p, "CLUSTER", "REPLICATE", master.ID)
 	}
-	for _, command := range cluster.Plan(p.name, p.expected, w.nodes(p), p.view) {
+	for _, command := range cluster.Plan(p.name, p.expected, w.nodes(), p.view) {
 		if !w.command(p, command...) {
 			break
 		}

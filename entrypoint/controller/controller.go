@@ -202,6 +202,9 @@ func (c *Controller) handle(event any) {
 	case Second:
 		c.pingSilentPods()
 		c.updatePeerIPs()
+		if c.Settings.Role == settings.Shard && c.leaving.requested() {
+			c.step(mastership.OtherShards{Stay: c.otherShardsStay()})
+		}
 		if c.Sentinel != nil {
 			c.updateSentinel()
 		} else if c.Settings.HasSentinels() {
@@ -287,7 +290,7 @@ func (c *Controller) machineStatus(l Observed) *mastership.Server {
 		return s
 	}
 	s.Master, s.LinkUp, s.Syncing = l.Master(), l.Linked(), l.Syncing() || l.SyncDropped
-	s.Resynced = l.Resynced
+	s.Resynced, s.Flushed = l.Resynced, l.Flushed
 	s.History, s.Offset = l.Position()
 	if before := l.Forks(); len(before) > 0 {
 		s.Before = before[0].Replid
@@ -343,6 +346,7 @@ func (c *Controller) step(event mastership.Event) {
 	c.wakeAt(out.Wake)
 	c.status = c.machine.Status()
 	c.updateRoute()
+	c.checkMove()
 	c.giveUp()
 	c.failBack()
 	c.settleRestore()

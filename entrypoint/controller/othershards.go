@@ -136,9 +136,10 @@ func (c *Controller) serverNode() *cluster.Node {
 	node := c.node
 	s := &c.status
 	node.Pod, node.IP, node.Port, node.Shards = c.Settings.PodName, c.Settings.PodIP, c.Settings.AnnouncedPort(), len(c.desiredShards)
-	node.TLS = c.Settings.Encrypts()
+	node.TLS, node.Leaving = c.Settings.Encrypts(), c.leaving.requested()
+	node.Exporting = c.moving.cancel != nil || observed.Asked < c.moving.ended
 	node.Master = s.Leader == c.Settings.PodName && observed.Master()
-	node.Ready = node.Master && observed.MinReplicas != mastership.Fenced || observed.Linked()
+	node.Ready = node.Master && observed.MinReplicas != mastership.Fenced && c.desired.MinReplicas != mastership.Fenced || observed.Linked()
 	return &node
 }
 
@@ -161,7 +162,8 @@ func (c *Controller) formCluster() {
 // nodes returns the servers of all shards, as their pods last reported them.
 func (c *Controller) nodes() []cluster.Node {
 	nodes := c.shardNodes()
-	for _, other := range c.otherShards {
+	for _, shard := range slices.Sorted(maps.Keys(c.otherShards)) {
+		other := c.otherShards[shard]
 		for _, node := range other.report.Nodes {
 			node.Age += c.now - other.at
 			nodes = append(nodes, node)
@@ -175,8 +177,8 @@ func (c *Controller) shardNodes() (nodes []cluster.Node) {
 	if own := c.serverNode(); own != nil {
 		nodes = append(nodes, *own)
 	}
-	for _, e := range c.registry.pods {
-		if e.Server != nil && !e.witness {
+	for _, pod := range c.registry.sorted {
+		if e := c.registry.pods[pod]; e.Server != nil && !e.witness {
 			node := *e.Server
 			node.Age = c.now - e.lastHeard
 			nodes = append(nodes, node)

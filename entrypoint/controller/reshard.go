@@ -8,11 +8,14 @@ import (
 	"time"
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/cluster"
+	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
 )
 
 // moving is the state of moving slots to another shard, one move at a time.
 type moving struct {
 	cancel    context.CancelFunc // nil: no slots are moving
+	move      cluster.Move       // the one under way
+	ended     time.Duration      // when the last one did
 	notBefore time.Duration      // when the next move may begin
 	problem   string             // why the last one failed
 }
@@ -49,7 +52,14 @@ func (c *Controller) startMove() {
 	}
 	c.Log.Info("moving slots to another shard", "slots", move.Slots.Len(), "to", move.To.Pod)
 	atOnce := max(1, c.view.Self().Slots.Len()*movePart/int(max(1, memory(c.observed.Info, 0).Keys)))
-	c.moving.cancel = c.Workers.MoveSlots(SlotMove{move, atOnce})
+	c.moving.move, c.moving.cancel = move, c.Workers.MoveSlots(SlotMove{move, atOnce})
+}
+
+// checkMove cancels a move once either master may have been replaced. The keys of the source may be outdated then.
+func (c *Controller) checkMove() {
+	if c.moving.cancel != nil && (c.desired.MinReplicas == mastership.Fenced || c.moving.move.LostTarget(c.nodes())) {
+		c.moving.cancel()
+	}
 }
 
 func (c *Controller) moved(m Moved) {
@@ -57,7 +67,7 @@ func (c *Controller) moved(m Moved) {
 	// The server may have become a replica meanwhile.
 	c.Server.ResetMasterLogin()
 	c.view.Moved = c.now
-	c.moving = moving{notBefore: c.now + movePause}
+	c.moving = moving{ended: c.now, notBefore: c.now + movePause}
 	if m.Err != nil && !errors.Is(m.Err, context.Canceled) {
 		c.moving.notBefore, c.moving.problem = c.now+moveRetry, m.Err.Error()
 		c.Log.Warn("not all slots were moved", "error", m.Err)

@@ -75,7 +75,14 @@ func (c *Controller) beingRemoved() bool {
 
 // emptied reports whether a shard that is being removed has moved all its slots.
 func (c *Controller) emptied() bool {
-	return c.beingRemoved() && cluster.Missing(c.desiredShards, c.nodes()) == 0
+	return c.beingRemoved() && cluster.Shrunk(len(c.desiredShards), c.desiredShards, c.nodes())
+}
+
+// otherShardsStay reports whether a pod of another shard has just said that it does not have to stop.
+func (c *Controller) otherShardsStay() bool {
+	return slices.ContainsFunc(c.nodes(), func(n cluster.Node) bool {
+		return cluster.Shard(n.Pod) != c.Settings.Shard && !n.Leaving && n.Age < ShardGoneAfter/3
+	})
 }
 
 // memory returns how much memory the server's keys need, and its limit. A server that evicts keys has no

@@ -3,7 +3,7 @@ package mastership
 import "time"
 
 // Event is what a Machine reacts to: Tick, Saved, Server, Message, Stop, Pods, HandoverEnded,
-// ClockJumped or Order.
+// ClockJumped, OtherShards or Order.
 type Event interface{ event() }
 
 // Tick says that time has passed. The agent sends one when Effects.Wake is due.
@@ -41,6 +41,7 @@ type Server struct {
 	LinkUp      bool          // the replica follows the stream; false during a full sync
 	Syncing     bool          // a full sync is running, or failed after the old data was dropped
 	Resynced    time.Duration // if a full sync has ended since the last Server event: a time before it began; otherwise 0
+	Flushed     bool          // its keys are about to be deleted, so that it can become a replica
 	History     string        // master_replid
 	Before      string        // the previous replication id, if it is known: History continues it
 	Offset      int64         // master_repl_offset
@@ -66,6 +67,9 @@ const (
 type Stop struct {
 	Deadline time.Duration // when the pod has to exit in any case; leave time for a snapshot
 }
+
+// OtherShards tells a pod that has to stop whether other shards of its release go on.
+type OtherShards struct{ Stay bool }
 
 // Pods lists the pods of the release that are expected or exist, this one and witnesses
 // included.
@@ -113,6 +117,7 @@ func (Saved) event()         {}
 func (*Server) event()       {}
 func (*Message) event()      {}
 func (Stop) event()          {}
+func (OtherShards) event()   {}
 func (Pods) event()          {}
 func (HandoverEnded) event() {}
 func (Order) event()         {}

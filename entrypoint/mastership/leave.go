@@ -13,6 +13,7 @@ type leaving struct {
 	exits         bool          // see State.Exits
 	unlistedSince time.Duration // since when no name of the release is in DNS; 0: one is
 	releaseStops  bool          // the whole release was told to stop: see detectReleaseStop
+	shardsStay    bool          // see OtherShards
 }
 
 // orphaned is how long a pod that was told to stop waits for a master, if its data outlives it. The pods may need the
@@ -111,13 +112,14 @@ func (m *Machine) detectReleaseStop() {
 }
 
 // releaseStops reports whether all pods stop for good. The first pod that exits shows it: if it is replaced, somebody
-// has only deleted all pods, and the others wait until the new one has the data.
+// has only deleted all pods, and the others wait until the new one has the data. If other shards stay, this one is being
+// removed, and its master has to move the slots to them first.
 func (m *Machine) releaseStops() bool {
 	wait := returns
 	if !m.self.Volume {
 		wait *= 2
 	}
-	return m.role == master && m.leaving.releaseStops && slices.ContainsFunc(m.peers, func(p *peer) bool {
+	return m.role == master && m.leaving.releaseStops && !m.leaving.shardsStay && slices.ContainsFunc(m.peers, func(p *peer) bool {
 		return !p.Witness && p.mayLeave && p.Presence == Absent && m.now-p.echo >= wait
 	})
 }

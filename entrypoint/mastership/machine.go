@@ -124,6 +124,8 @@ func (m *Machine) Step(now time.Duration, event Event) Effects {
 		m.handedOver(e)
 	case Stop:
 		m.handleStop(e)
+	case OtherShards:
+		m.leaving.shardsStay = e.Stay
 	case Order:
 		m.handleOrder(e)
 	}

@@ -37,7 +37,7 @@ func (m *Machine) updateServer(e *Server) {
 			m.recordLoss(e.Asked)
 			m.record.Synced = Term{}
 		}
-	case e.Resynced > 0 && e.History != m.record.Stream.History:
+	case e.Flushed, e.Resynced > 0 && e.History != m.record.Stream.History:
 		m.recordLoss(e.Asked)
 		m.record.Synced = Term{}
 	case e.Resynced > m.lostAt:

@@ -28,6 +28,7 @@ import (
 // gate is what the server may do.
 type gate struct {
 	serves     bool   // have replicas
+	fenced     bool   // but no new ones: see fenceReplicas
 	replicates bool   // replicate from its master
 	source     string // of the server in the cluster; "": it is a master there
 }
@@ -95,6 +96,9 @@ func (w *watcher) followInCluster(source string) bool {
 // the server has to accept writes. Clients send none, because it has no slots.
 func (w *watcher) dropKeys() bool {
 	w.log.Warn("dropping the keys of a server without slots, so that it can become a replica")
+	flushed := w.status
+	flushed.Flushed = true
+	w.report(flushed)
 	w.status.MinReplicas = 0
 	return w.command("CONFIG", "SET", "min-replicas-to-write", "0") && w.command("FLUSHALL", "ASYNC")
 }
@@ -127,8 +131,21 @@ func (w *watcher) leaveShard() bool {
 }
 
 func (w *watcher) acceptReplicas() bool {
-	w.gate.serves = w.gate.serves || w.command("ACL", "SETUSER", acl.Replication, "on")
-	return w.gate.serves
+	g := &w.gate
+	if (!g.serves || g.fenced) && w.command("ACL", "SETUSER", acl.Replication, "on") {
+		g.serves, g.fenced = true, false
+	}
+	return g.serves && !g.fenced
+}
+
+// fenceReplicas makes a master refuse new replicas while it has no lease. If it was replaced and has the later epoch, the
+// cluster sends the replicas of its successor to it, and they would copy its outdated data.
+func (w *watcher) fenceReplicas(fenced bool) {
+	if !fenced {
+		w.acceptReplicas()
+	} else if !w.gate.fenced {
+		w.gate.fenced = w.command("ACL", "SETUSER", acl.Replication, "off")
+	}
 }
 
 // detachCommands returns the commands after which a server has neither a master nor replicas.
@@ -146,7 +163,7 @@ func (w *watcher) detachCommands() [][]string {
 
 // rulesOf returns the rules of a user. While the gate is closed, replicas can't log in.
 func (w *watcher) rulesOf(u acl.User) []string {
-	if u.Name != acl.Replication || !w.settings.Sharded() || w.gate.serves {
+	if u.Name != acl.Replication || !w.settings.Sharded() || w.gate.serves && !w.gate.fenced {
 		return u.Rules
 	}
 	return append(slices.Clone(u.Rules), "off")

@@ -6,12 +6,16 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/helm-valkey/helm-valkey/entrypoint/acl"
 	"github.com/helm-valkey/helm-valkey/entrypoint/conf"
+	"github.com/helm-valkey/helm-valkey/entrypoint/engine/enginetest"
 	"github.com/helm-valkey/helm-valkey/entrypoint/info"
+	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
 	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
 )
 
@@ -58,8 +62,23 @@ func TestRedirectsWithoutSlots(t *testing.T) {
 	const node = "%040d 10.0.0.1:6379@16379 %s - 0 0 1 connected%s\n"
 	for slots, redirects := range map[string]bool{" 0-16383": false, "": true} {
 		w := watcher{Server: &Server{settings: settings.Settings{Shard: "0"}}, status: Status{Nodes: fmt.Sprintf(node, 1, "myself,master", slots)}}
-		require.Equal(t, redirects, w.redirectsWrites())
+		require.Equal(t, redirects, w.redirectsWrites(&Desired{}))
+		require.False(t, w.redirectsWrites(&Desired{Want: mastership.Want{Role: mastership.HandsOff}}), "slots may move here during a handover")
 		w.gate.source = "10.0.0.2:6379"
-		require.True(t, w.redirectsWrites())
+		require.True(t, w.redirectsWrites(&Desired{}))
+	}
+}
+
+func TestFencedMasterRefusesReplicas(t *testing.T) {
+	w := watchReal(t, enginetest.DefaultEngine(t))
+	w.settings.Shard, w.status.Info, w.answersReads = "0", info.Info{"role": "master"}, true
+	_, err := w.do("ACL", "SETUSER", acl.Replication, ">password")
+	require.NoError(t, err)
+	for _, replicas := range []int{0, mastership.Fenced, 0} {
+		w.SetDesired(Desired{Want: mastership.Want{Role: mastership.Master, MinReplicas: replicas}})
+		w.reconcile()
+		user, err := w.do("ACL", "LIST")
+		require.NoError(t, err)
+		require.Equal(t, replicas == 0, strings.HasPrefix(user.Array[0].Str, "user "+acl.Replication+" on"), user.Array[0].Str)
 	}
 }

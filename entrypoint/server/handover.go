@@ -28,7 +28,7 @@ func (w *watcher) resumeWrites() bool {
 			w.pausedUntil.Store(int64(min(until, now+announceDelay)))
 		}
 		return false
-	case !w.redirectsWrites() && (now < until || !w.settings.Sharded()):
+	case !w.redirectsWrites(d) && (now < until || !w.settings.Sharded()):
 		return true
 	}
 	if !w.pausedUntil.CompareAndSwap(int64(until), 0) {
@@ -40,8 +40,8 @@ func (w *watcher) resumeWrites() bool {
 }
 
 // redirectsWrites reports whether the server sends writes to another one: it is a replica, or has lost its slots in a
-// cluster. There, an old master does not always become a replica by itself.
-func (w *watcher) redirectsWrites() bool {
+// cluster. There, an old master does not always become a replica by itself. One that never had slots may be about to get some.
+func (w *watcher) redirectsWrites(d *Desired) bool {
 	if !w.settings.Sharded() {
 		return !w.status.Master()
 	}
@@ -49,7 +49,7 @@ func (w *watcher) redirectsWrites() bool {
 		return true
 	}
 	view, err := cluster.ParseView(w.status.Nodes)
-	return err == nil && view.Self().Slots == slot.Set{}
+	return err == nil && view.Self().Slots == slot.Set{} && d.Role != mastership.HandsOff
 }
 
 // disconnectClients closes the connections of a former master's clients, as Sentinels do, so that they ask for the new one. The

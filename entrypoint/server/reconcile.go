@@ -104,6 +104,8 @@ func (w *watcher) reconcile() bool {
 	case mastership.Master:
 		if !w.status.Master() {
 			acted = w.promote()
+		} else if w.settings.Sharded() {
+			w.fenceReplicas(d.MinReplicas == mastership.Fenced)
 		}
 	}
 	if !acted {

@@ -20,6 +20,7 @@ import (
 	"github.com/helm-valkey/helm-valkey/entrypoint/data"
 	"github.com/helm-valkey/helm-valkey/entrypoint/engine/enginetest"
 	"github.com/helm-valkey/helm-valkey/entrypoint/resp"
+	"github.com/helm-valkey/helm-valkey/entrypoint/unreplicated"
 )
 
 const patience = time.Minute
@@ -78,7 +79,7 @@ func watchReal(t *testing.T, engine enginetest.Engine) *watcher {
 		_ = command.Process.Kill()
 		_ = command.Wait()
 	})
-	w := New(Options{Log: slog.New(slog.DiscardHandler)}).newWatcher(data.Start{})
+	w := New(Options{Log: slog.New(slog.DiscardHandler), Shared: &unreplicated.Store{}, Report: func(*Status) {}}).newWatcher(data.Start{})
 	require.EventuallyWithT(t, func(c *assert.CollectT) {
 		conn, err := resp.Dial(t.Context(), resp.Options{Network: "unix", Addr: socket, Timeout: patience})
 		require.NoError(c, err)

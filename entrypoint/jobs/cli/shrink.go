@@ -70,14 +70,14 @@ func (s shrinking) run(ctx context.Context, progress shrink.Progress) error {
 	// moves.
 	for order := (cluster.Order{}); ; order = (cluster.Order{Shards: progress.Shards, For: shrinkFor}) {
 		states, problem := s.ask(ctx, order)
-		left, err := progress.Update(time.Since(began), states)
-		if err != nil {
-			return errors.Join(err, problem)
-		}
-		if left == 0 {
+		if progress.Done(states) {
 			_, _ = s.ask(ctx, cluster.Order{Shards: progress.Shards, For: shrunkFor})
 			fmt.Fprintf(s.stdout, "%d shards have all keys (%s)\n", progress.Shards, time.Since(began).Round(time.Second))
 			return nil
+		}
+		left, err := progress.Update(time.Since(began), states)
+		if err != nil {
+			return errors.Join(err, problem)
 		}
 		if left != before {
 			fmt.Fprintf(s.stdout, "%d slots have to move to the first %d shards\n", left, progress.Shards)

@@ -21,24 +21,28 @@ type Progress struct {
 	moved     time.Duration // when the last slot moved
 }
 
-// Update returns how many slots still have to move, given the states of all pods. It returns an error if there is no
-// progress.
-func (p *Progress) Update(now time.Duration, states []cluster.ShrinkStatus) (left int, err error) {
-	var shards []string
-	var nodes []cluster.Node
-	moving := false
+// Done reports whether the other shards can be removed, given the states of all pods.
+func (p *Progress) Done(states []cluster.ShrinkStatus) bool {
+	shards, nodes := p.split(states)
+	return cluster.Shrunk(p.Shards, shards, nodes)
+}
+
+// split returns the shards that stay, and the servers of all shards.
+func (p *Progress) split(states []cluster.ShrinkStatus) (shards []string, nodes []cluster.Node) {
 	for _, state := range states {
 		nodes = append(nodes, state.Node)
 		if p.stays(state) {
 			shards = append(shards, cluster.Shard(state.Pod))
 		}
-		moving = moving || state.Moving
 	}
-	left = cluster.Missing(shards, nodes)
-	if left == 0 {
-		return 0, nil
-	}
-	if !p.began {
+	return shards, nodes
+}
+
+// Update returns how many slots still have to move. It returns an error if there is no progress.
+func (p *Progress) Update(now time.Duration, states []cluster.ShrinkStatus) (left int, err error) {
+	left = cluster.Missing(p.split(states))
+	moving := slices.ContainsFunc(states, func(state cluster.ShrinkStatus) bool { return state.Moving })
+	if !p.began && left > 0 {
 		if err := p.shortage(states); err != nil {
 			return left, err
 		}
@@ -47,10 +51,14 @@ func (p *Progress) Update(now time.Duration, states []cluster.ShrinkStatus) (lef
 		p.began, p.moved = true, now
 	}
 	p.remaining = left
-	if now-p.moved > p.Timeout {
+	switch {
+	case now-p.moved <= p.Timeout:
+		return left, nil
+	case left == 0:
+		return left, fmt.Errorf("not all masters have confirmed within %s that they move no slots to the removed shards", p.Timeout)
+	default:
 		return left, fmt.Errorf("%d slots of the removed shards have not moved for %s: %s", left, p.Timeout, p.obstacles(states))
 	}
-	return left, nil
 }
 
 func (p *Progress) stays(state cluster.ShrinkStatus) bool {

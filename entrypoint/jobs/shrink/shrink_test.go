@@ -40,7 +40,12 @@ func TestShrink(t *testing.T) {
 	require.NoError(t, update(time.Hour+4*patience, 3383, stuck))
 	require.EqualError(t, update(time.Hour+4*patience+1, 3383, stuck), "3383 slots of the removed shards have not moved for 1m0s: a-1 has no master")
 	require.ErrorContains(t, update(time.Hour+5*patience, 3383, stuck[:3]), "their shards report no master")
-	require.NoError(t, update(time.Hour+9*patience, 0, states(t, "0-8191", "8192-12287", "12288-16383", "")))
+	require.False(t, s.Done(stuck))
+	shrunk := states(t, "0-8191", "8192-12287", "12288-16383", "")
+	require.True(t, s.Done(shrunk))
+	shrunk[0].Shards = 4
+	require.False(t, s.Done(shrunk), "a master has not got the order")
+	require.True(t, (&Progress{Shards: 4}).Done(shrunk[:3]), "the fourth shard has never started")
 }
 
 // A shard that the pods' list doesn't have any more goes as well.

@@ -24,6 +24,7 @@ type pod struct {
 	alive   bool
 	rejects bool // its address refuses connections
 	frozen  bool // PID 1 does not run
+	ended   time.Duration
 	later   []event
 	freezes uint32
 	woke    time.Duration // when PID 1 last went on
@@ -56,6 +57,8 @@ type pod struct {
 	watched *watched
 	checker *checker
 	tasks   []*task
+	queries []query         // of other shards
+	apart   []*pod          // of other shards, that it does not reach
 	traced  mastership.Want // the last desired state in the trace
 }
 
@@ -67,6 +70,7 @@ type disk struct {
 	start  data.Start // how the latest server began
 	seen   saved      // the server's position when it was last noted
 	madeUp string     // the id that a server made up which loaded an append-only file
+	view   *view      // nodes.conf
 }
 
 type saved struct {
@@ -105,7 +109,7 @@ func (p *pod) begin() {
 		options.Log = slog.New(slog.NewTextHandler(tracer{p}, nil))
 	}
 	if !p.witness {
-		options.Endpoint = &p.endpoint
+		options.Endpoint = shardsEndpoint{&p.endpoint, w.name}
 	}
 	p.watched = p.newServer(options)
 	options.Server = p.watched
@@ -116,19 +120,24 @@ func (p *pod) begin() {
 	if !p.witness {
 		p.watched.task = p.run(p.watched.run)
 	}
+	if !p.witness && w.release != nil {
+		p.run(p.readLayout)
+	}
 }
 
 // settingsOf returns what the chart's values mean for a pod.
 func (w *world) settingsOf(p *pod) settings.Settings {
 	s := settings.Settings{
-		PodName: p.name, PodIP: p.ip, Role: settings.Replica, Home: names[0], GracePeriod: w.grace,
+		PodName: p.name, PodIP: p.ip, Role: settings.Replica, Shard: w.name, Home: w.names[0], GracePeriod: w.grace,
 		Server:      settings.Server{Port: port, RunDir: "run"},
 		Proxy:       settings.Proxy{Address: "any"},
 		Data:        settings.Data{Volume: w.volumes, ReplicaVolumes: w.volumes},
 		Election:    settings.Election{Failover: w.failover, FailoverPolicy: settings.Safe, BootstrapWait: 30 * second, Failback: settings.Never, Priority: 100, EmptyMaster: settings.Hold},
 		Replication: settings.Replication{MinReplicasToWrite: w.confirm, MaxLag: 10 * second},
 	}
-	if p.slot == 0 {
+	if w.release != nil {
+		s.Role = settings.Shard
+	} else if p.slot == 0 {
 		s.Role = settings.Master
 	}
 	if p.witness {
@@ -217,6 +226,7 @@ func (p *pod) handle(e any) {
 	if p.watched.Woken() {
 		p.watched.task.wake()
 	}
+	p.wakeAskers()
 	s := c.Snapshot()
 	if s.Leader == p.name && s.Promised != p.term {
 		w.counted.masters++
@@ -260,7 +270,11 @@ func (w workers) SetPeerIPs([]string) {}
 
 func (w workers) Announce(string) {}
 
-func (w workers) WithdrawVotes() { w.exiting = true }
+func (w workers) WithdrawVotes() {
+	if w.exiting = true; w.world.release != nil {
+		w.world.release.checkExit(w.pod)
+	}
+}
 
 // Drain disconnects clients until none comes back.
 func (w workers) Drain(latest time.Duration) {

@@ -18,10 +18,12 @@ const (
 	handingOver               // the handover to that pod begins
 	hung                      // the master tells a pod that its server hangs
 	moments
+
+	slotsMoved = moments // to or from a master, with shards
 )
 
 // causes are the faults that lead to a moment.
-var causes = [moments][]fault{
+var causes = [...][]fault{
 	stands:      {serverDies, containerDies, isolated, pairwise, handoverOrdered},
 	voted:       {serverDies, podDies, isolated, pairwise, handoverOrdered},
 	elected:     {serverDies, podDies, isolated, podFreezes, handoverOrdered},
@@ -30,6 +32,7 @@ var causes = [moments][]fault{
 	offered:     {handoverOrdered},
 	handingOver: {handoverOrdered},
 	hung:        {serverHangs},
+	slotsMoved:  {pairwise, clockJumps},
 }
 
 // aim is a fault that waits for a moment.

@@ -120,6 +120,14 @@ var broken = []variant{
 	{"another shard gets a lease without end", "controller/othershards.go", "min(target.Until-now, mastership.LeaseTime-mastership.Drift)", "target.Until - now"},
 	{"another shard trusts the lease for too long", "controller/othershards.go", "Until: n.at + n.report.Left", "Until: n.at + n.report.Left + 2*time.Second"},
 	{"another shard waits for too few replicas", "controller/othershards.go", "Acks: n.report.Acks, ", ""},
+
+	{"a shard leaves while slots are on their way to it", "cluster/shrink.go", "n.Exporting || n.Shards > stay", "false"},
+	{"a removed shard does not wait for its slots to move", "leave.go", " && !m.leaving.shardsStay", ""},
+	{"a server without keys keeps its position", "server/cluster.go", "flushed.Flushed = true", ""},
+	{"a master without slots holds no writes in a handover", "server/handover.go", " && d.Role != mastership.HandsOff", ""},
+	{"an old address is believed", "cluster/plan.go", "if n.Age > maxReportAge || n.ID", "if n.ID"},
+	{"slots that have an owner are free", "cluster/plan.go", "slot.All().Without(served)", "slot.All()"},
+	{"a server replicates before its pod allows it", "server/cluster.go", "{\"CONFIG\", \"SET\", \"masteruser\", acl.Nobody},", ""},
 }
 
 // directed are the mistakes that a test of their own package has to find, and why schedules do not.
@@ -135,6 +143,8 @@ var directed = map[string]string{
 	"a full sync is taken for one of an earlier mastership":             "one pod has to be master twice, with a full sync from it before it is promoted",
 	"a full sync from a later mastership counts for the one before":     "one pod has to be master twice, unnoticed by a pod that copies it",
 	"a handover of an earlier mastership counts":                        "a handover has to last through an election, and into the next handover",
+	"a pod takes the lease of an earlier process":                       "the clocks of two pods have to show almost the same time",
+	"a shard leaves while slots are on their way to it":                 "a shard has to be removed within a second of the first move to it",
 	"a pod that was replaced stays":                                     "the others ignore it, and nothing is promised to its own clients",
 	"a pod is let go before all have answered":                          "a new master lets no pod go for 0.3 s, and by then the others have almost always answered",
 }

@@ -116,7 +116,7 @@ func (o *checker) checkBallot(m *mastership.Message, current bool) {
 	}
 	o.voted = m.Term
 	// No election relies on the data of a server that has not answered yet.
-	follows := s.source != nil && s.source.name != m.Term.Pod && !m.State.Loading
+	follows := s.upstream() != nil && s.source.name != m.Term.Pod && !m.State.Loading
 	if s.accepts() || follows && !(handsOver && m.Kind == mastership.VoteRequest) {
 		o.violates("votes while the data of its server can change (invariant 6)")
 	}

@@ -117,7 +117,7 @@ func (o *checker) checkHeartbeat(m *mastership.Message, current bool) {
 	if lease.Acks < need {
 		o.violates("lets %d replicas confirm a write instead of %d (invariant 8)", lease.Acks, need)
 	}
-	if !slices.Contains(names, m.To) {
+	if !slices.Contains(w.names, m.To) {
 		return // only its address is known
 	}
 	to := w.latestOf(m.To)

@@ -126,7 +126,7 @@ func (w *world) checkerOf(record uint64) *checker {
 }
 
 // latestOf returns the latest pod of a name.
-func (w *world) latestOf(name string) *pod { return w.named[slices.Index(names, name)] }
+func (w *world) latestOf(name string) *pod { return w.named[slices.Index(w.names, name)] }
 
 // serverAnswers is called when the server executes a command of its watcher.
 func (o *checker) serverAnswers(args []string) {
@@ -134,7 +134,7 @@ func (o *checker) serverAnswers(args []string) {
 		return
 	}
 	s := &o.server
-	o.answering = truth{process: s.gen, data: s.data, offset: s.offset, master: s.master, syncs: s.syncs || s.dropped, source: s.source, head: o.world.history.head, at: o.world.now}
+	o.answering = truth{process: s.gen, data: s.data, offset: s.offset, master: s.master, syncs: s.syncs || s.dropped, source: s.upstream(), head: o.world.history.head, at: o.world.now}
 	a := &o.answering
 	for _, l := range s.slots {
 		if replica := uint64(1) << l.conn.ends[toReplica].pod.id; l.online {

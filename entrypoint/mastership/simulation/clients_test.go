@@ -11,6 +11,7 @@ import (
 type node struct {
 	parent int32
 	depth  int32
+	keys   *keys // with shards
 }
 
 // write is a client's, through a pod's endpoint or directly to a server.
@@ -21,9 +22,11 @@ type write struct {
 	masterNumber int         // in which it was executed
 	data         int32
 	executed     time.Duration
-	acks         int  // it is answered when so many replicas have it; 0: at once
-	refused      bool // the server is not master
-	stray        bool // one of them may have been no member any more
+	acks         int   // it is answered when so many replicas have it; 0: at once
+	refused      bool  // the server is not master
+	key          int   // with shards: the one that it increments, ...
+	served       []int // ... of these that the server had
+	stray        bool  // one of them may have been no member any more
 }
 
 // clients write through every endpoint, and to servers themselves.
@@ -63,11 +66,18 @@ func (s *valkey) execute(c *write) {
 	if c.endpoint == nil && s.pod.masterNumber < h.masterNumber && !h.within(h.latest, s.data) && !s.excused() {
 		w.fail(s.pod, "the server of old master %d accepts a write after master %d did", s.pod.masterNumber, h.masterNumber)
 	}
-	h.nodes = append(h.nodes, node{s.data, h.nodes[s.data].depth + 1})
-	c.data, c.executed, c.masterNumber = int32(len(h.nodes)-1), w.now, s.pod.masterNumber
+	var next *keys
+	if s.view != nil {
+		if c.served = keysIn(s.view.self.slots); len(c.served) == 0 {
+			return
+		}
+		changed := *s.keys()
+		c.key, next = pick(w, c.served...), &changed
+		next[c.key]++
+	}
+	s.write(next)
+	c.data, c.executed, c.masterNumber = s.data, w.now, s.pod.masterNumber
 	w.counted.writes++
-	s.data = c.data
-	s.offset += 45
 	if c.acks > 0 {
 		s.pending = append(s.pending, pending{s.offset, c})
 		s.offset += 37
@@ -75,6 +85,14 @@ func (s *valkey) execute(c *write) {
 		s.reply(c)
 	}
 	s.feed(c.acks > 0)
+}
+
+// write changes the server's data.
+func (s *valkey) write(next *keys) {
+	h := &s.pod.world.history
+	h.nodes = append(h.nodes, node{s.data, h.nodes[s.data].depth + 1, next})
+	s.data = int32(len(h.nodes) - 1)
+	s.offset += 45
 }
 
 // excused reports whether an old master could not be kept from accepting direct writes: its own PID 1
@@ -163,6 +181,9 @@ func (h *history) keep(w *world, p *pod, c *write) {
 	switch {
 	case c.executed <= h.waived:
 	case h.within(h.head, c.data):
+		if w.release != nil && w.release.formed && h.head != c.data {
+			w.release.confirm(w, c)
+		}
 		h.head = c.data
 	case !h.within(c.data, h.head) && w.keeps():
 		w.fail(p, "confirmed write %d is lost: the master confirms %d without it", h.head, c.data)

@@ -3,10 +3,12 @@ package simulation
 import (
 	"fmt"
 	"net"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"github.com/helm-valkey/helm-valkey/entrypoint/acl"
 	"github.com/helm-valkey/helm-valkey/entrypoint/conf"
 	"github.com/helm-valkey/helm-valkey/entrypoint/resp"
 )
@@ -26,6 +28,19 @@ func (s *valkey) command(args []string) (resp.Value, error) {
 		if args[2] == "min-replicas-to-write" {
 			s.least, _ = strconv.Atoi(args[3])
 		}
+		if args[2] == "masteruser" {
+			s.logsIn = args[3] == acl.Replication
+		}
+	case "ACL SETUSER":
+		if args[2] == acl.Replication {
+			s.serves = !slices.Contains(args, "off")
+		}
+	case "FLUSHALL ASYNC":
+		if !s.master || w.now < s.pausedTo {
+			return resp.Value{}, resp.Error("READONLY")
+		}
+		w.trace(s.pod, "FLUSHALL")
+		s.data, s.offset = 0, s.offset+30
 	case "CLIENT PAUSE":
 		ms, _ := strconv.Atoi(args[2])
 		s.pausedTo = w.now + millisecond*time.Duration(ms)
@@ -40,7 +55,14 @@ func (s *valkey) command(args []string) (resp.Value, error) {
 		}
 		return resp.Value{Str: text}, nil
 	case "CLIENT KILL":
-		s.disconnectReplica(w.at(args[3]))
+		switch {
+		case args[2] == "ADDR":
+			s.disconnectReplica(w.at(args[3]))
+		case args[3] == "replica":
+			s.drop()
+		case args[3] == "master" && s.up: // a full sync goes on
+			s.disconnect()
+		}
 	case "REPLCONF GETACK":
 		if s.link != nil && s.up {
 			s.acknowledge()
@@ -48,6 +70,10 @@ func (s *valkey) command(args []string) (resp.Value, error) {
 	default:
 		if args[0] == "REPLICAOF" {
 			s.follow(net.JoinHostPort(args[1], args[2]))
+		}
+		if args[0] == "CLUSTER" {
+			reply, err := s.clusterCommand(args[1:])
+			return resp.Value{Str: reply}, err
 		}
 	}
 	return resp.Value{Str: "OK"}, nil

@@ -164,7 +164,7 @@ type models struct{ *world }
 
 func newModels(persists persistence) models {
 	w := newWorld(1, &plan{draw: func(w *world) scenario {
-		w.schedule = schedule{data: 3, persists: persists, syncTime: 50 * millisecond, giveUp: second}
+		w.schedule = schedule{data: 4, persists: persists, syncTime: 50 * millisecond, giveUp: second}
 		return &wild{}
 	}}, false)
 	w.queue = nil
@@ -230,7 +230,8 @@ type processes struct {
 	t        *testing.T
 	engine   enginetest.Engine
 	persists persistence
-	all      [3]struct {
+	cluster  bool
+	all      [4]struct {
 		ip, dir string
 		command *exec.Cmd
 		conn    *resp.Conn
@@ -240,13 +241,17 @@ type processes struct {
 func (p *processes) address(n int) string {
 	s := &p.all[n]
 	if s.ip == "" {
-		s.ip, s.dir = enginetest.Address(p.t, "6379"), p.t.TempDir()
+		s.ip, s.dir = enginetest.Address(p.t, "6379", "16379"), p.t.TempDir()
 	}
 	return s.ip + ":6379"
 }
 
 func (p *processes) start(n int) {
 	s, address := &p.all[n], p.address(n)
+	role := "replicaof " + strings.Replace(conf.Detached, ":", " ", 1)
+	if p.cluster {
+		role = clusterMode + "cluster-announce-ip " + s.ip
+	}
 	command := exec.Command(p.engine.Server(), "-")
 	command.Stdin = strings.NewReader(fmt.Sprintf(`bind %[1]s
 bind-source-addr %[1]s
@@ -257,8 +262,8 @@ appendonly %[3]s
 appendfsync always
 repl-diskless-sync-delay 0
 repl-diskless-load on-empty-db
-replicaof %[4]s
-`, s.ip, s.dir, map[bool]string{true: "yes", false: "no"}[p.persists == appendOnly], strings.Replace(conf.Detached, ":", " ", 1)))
+%[4]s
+`, s.ip, s.dir, map[bool]string{true: "yes", false: "no"}[p.persists == appendOnly], role))
 	command.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	require.NoError(p.t, command.Start())
 	s.command = command

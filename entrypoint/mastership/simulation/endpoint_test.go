@@ -26,7 +26,18 @@ type connection struct {
 	closed bool
 }
 
-func (e *writeEndpoint) Master(string) controller.Master { return e }
+// shardsEndpoint is a write endpoint that only has clients for one shard, or for a release without shards.
+type shardsEndpoint struct {
+	*writeEndpoint
+	shard string
+}
+
+func (e shardsEndpoint) Master(shard string) controller.Master {
+	if shard == e.shard {
+		return e.writeEndpoint
+	}
+	return &writeEndpoint{pod: e.pod}
+}
 
 func (e *writeEndpoint) Assign(map[string]slot.Set) {}
 

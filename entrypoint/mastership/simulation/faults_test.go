@@ -218,6 +218,7 @@ func (w *world) harmed(p *pod) {
 func (w *world) tooMuchLost() {
 	w.counted.beyond++
 	w.history.waive(w.now)
+	w.waiveKeys()
 }
 
 // heal takes note of pods that hold all confirmed writes again.
@@ -248,7 +249,7 @@ func (w *world) killPod(p *pod) over {
 
 // back starts a pod of the same name again, unless there is one, or is to be none.
 func (w *world) back(p *pod, d *disk) {
-	if w.named[p.slot] == p && !p.alive && w.expected&(1<<p.slot) != 0 {
+	if w.named[p.slot] == p && !p.alive && w.expected&(1<<p.slot) != 0 && (!w.removed || p.witness) {
 		w.spawn(p.slot, d)
 	}
 }
@@ -298,7 +299,7 @@ func (w *world) exited(p *pod) {
 
 func (w *world) orderHandover() {
 	if m := w.master(); m != nil {
-		m.handle(mastership.Order{HandoverTo: names[w.rng.IntN(w.data)]})
+		m.handle(mastership.Order{HandoverTo: w.names[w.rng.IntN(w.data)]})
 	}
 }
 
@@ -308,6 +309,7 @@ func (w *world) killAll() over {
 		return over{}
 	}
 	w.trace(nil, "everything restarts")
+	w.waiveKeys()
 	m, h := w.master(), &w.history
 	led := m != nil && !m.told && m.server.master && h.within(h.head, m.server.data)
 	if !led {
@@ -375,6 +377,12 @@ func (w *world) partPairs(links bool) over {
 	pods := w.present()
 	share := 20 + w.rng.IntN(50)
 	for i, p := range pods {
+		for _, q := range w.dataPods() {
+			if q.world != w && !links && w.chance(share) {
+				w.trace(p, "does not reach %s", q.name)
+				p.apart = append(p.apart, q)
+			}
+		}
 		for _, q := range pods[i+1:] {
 			switch {
 			case !w.chance(share):
@@ -397,6 +405,9 @@ func (w *world) mend() {
 	w.trace(nil, "network heals")
 	clear(w.cut[:])
 	clear(w.links[:])
+	for _, p := range w.pods {
+		p.apart = nil
+	}
 	w.keepCutOff()
-	w.release()
+	w.resend()
 }

@@ -83,8 +83,8 @@ func (w *world) send(m *packet, takes time.Duration) {
 	w.push(event{at: at, kind: evStream, pod: dest.id, data: m})
 }
 
-// release sends again what a cut held back.
-func (w *world) release() {
+// resend sends again what a cut held back.
+func (w *world) resend() {
 	for _, c := range w.conns {
 		for to := range c.held {
 			held := c.held[to]

@@ -20,6 +20,7 @@ var operations = []*plan{
 		s.scales = w.chance(20)
 		return s
 	}},
+	{name: "shards", stream: 107, share: 2, draw: newShards},
 }
 
 // operator is what an operator has done to the release.
@@ -29,6 +30,8 @@ type operator struct {
 	location *relocation // nil: the release never had its data elsewhere
 	secret   secret      // what new pods mount; zero: the release has neither key nor password
 	unlisted []*pod      // pods that were deleted by force, and may still run
+	release  *shards     // nil: it has no shards
+	removed  bool        // this shard's pods are not replaced
 	lostNode *pod        // its node is cut off, whatever other faults end
 }
 

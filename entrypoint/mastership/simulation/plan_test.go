@@ -30,6 +30,7 @@ type schedule struct {
 	slowPolls       bool
 	skewed          bool // clocks run apart
 	sentinels       bool // clients ask them for the master
+	redis           bool // Valkey Cluster behaves as in Redis 7.0
 
 	expected  uint // the pods that the list of peers names
 	noDNS     bool
@@ -38,7 +39,6 @@ type schedule struct {
 	damaged   [slots]bool          // pods that lost data and have not caught up
 	fewest    int                  // copies of a confirmed write since there are any such pods
 	forgot    [slots]bool          // pods that lost their record and are no members again
-	verbose   bool
 }
 
 // counters tell what a run was about.
@@ -87,12 +87,22 @@ func newWorld(seed uint64, pl *plan, tracing bool) *world {
 // newWorldIn does the same in the memory of a schedule that has ended.
 func newWorldIn(m *memory, seed uint64, pl *plan, tracing bool) *world {
 	m.queue, m.events, m.free = m.queue[:0], m.events[:0], m.free[:0]
-	w := &world{memory: m, rng: rand.New(rand.NewPCG(seed, pl.stream)), tracing: tracing, selection: selection{seed: seed}}
-	w.named = make([]*pod, slots)
-	w.history.nodes = make([]node, 1, 256)
+	w := (&timeline{memory: m, rng: rand.New(rand.NewPCG(seed, pl.stream)), tracing: tracing, selection: selection{seed: seed}}).addWorld()
 	w.draw()
 	w.scenario = pl.draw(w)
 	w.trace(nil, "%+v", w.schedule)
+	w.start()
+	return w
+}
+
+func (t *timeline) addWorld() *world {
+	w := &world{timeline: t, number: len(t.worlds), names: names, named: make([]*pod, slots), history: history{nodes: make([]node, 1, 256)}}
+	t.worlds = append(t.worlds, w)
+	return w
+}
+
+// start creates the pods.
+func (w *world) start() {
 	for slot := range slots {
 		if slot < w.data || slot >= maxData && slot < maxData+w.witnesses {
 			w.expected |= 1 << slot
@@ -103,9 +113,8 @@ func newWorldIn(m *memory, seed uint64, pl *plan, tracing bool) *world {
 			w.spawn(slot, &disk{})
 		}
 	}
-	w.push(event{at: 0, kind: evClients})
-	w.push(event{at: stepEvery, kind: evStep})
-	return w
+	w.push(event{at: w.now, kind: evClients})
+	w.push(event{at: w.now + stepEvery, kind: evStep})
 }
 
 func pick[T any](w *world, of ...T) T { return of[w.rng.IntN(len(of))] }

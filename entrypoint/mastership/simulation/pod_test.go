@@ -25,7 +25,7 @@ func (p *pod) address() string { return p.ip + ":6379" }
 // spawn starts a pod of a name, on a disk, on a node with a clock of its own.
 func (w *world) spawn(slot int, d *disk) *pod {
 	p := &pod{
-		world: w, id: int16(len(w.pods)), slot: slot, name: names[slot], ip: fmt.Sprintf("10.0.0.%d", len(w.pods)+1), witness: slot >= maxData, alive: true,
+		world: w, id: int16(len(w.pods)), slot: slot, name: w.names[slot], ip: fmt.Sprintf("10.%d.0.%d", w.number, len(w.pods)+1), witness: slot >= maxData, alive: true,
 		rejects: w.chance(50), rate: 1, epoch: w.between(100*second, 1000*second), disk: d,
 	}
 	if w.skewed {
@@ -60,7 +60,7 @@ func (p *pod) end(clean, silent bool) {
 			}
 		}
 	}
-	p.alive, p.frozen, p.later = false, false, nil
+	p.alive, p.frozen, p.later, p.ended = false, false, nil, w.now
 	p.stopTasks()
 	p.gen++
 	p.server = valkey{pod: p, gen: w.process()}

@@ -3,8 +3,9 @@ package simulation
 // connect asks the source for a connection, and where to go on in its stream.
 func (s *valkey) connect() {
 	w := s.pod.world
-	to := s.source
-	if to == nil || !w.streams(s.pod, to) || !w.streams(to, s.pod) || !to.alive || !to.server.runs || to.server.loads || to == s.pod || !s.pod.logsIn(to) {
+	to := s.upstream()
+	// A replica of another shard copies nothing here. A real one would, until its pod notices.
+	if to == nil || to.world != w || to.server.view != nil && !to.server.serves || !w.streams(s.pod, to) || !w.streams(to, s.pod) || !to.alive || !to.server.runs || to.server.loads || to == s.pod || !s.pod.logsIn(to) {
 		return
 	}
 	c := &conn{ends: [2]end{{to, to.server.gen, true}, {s.pod, s.gen, true}}}

@@ -43,6 +43,10 @@ type valkey struct {
 	pending  []pending
 
 	fullSyncs, partialSyncs int // that it has served
+
+	view   *view // nil unless it is in a cluster. Only then do the next two count
+	logsIn bool  // it has a valid login for its master
+	serves bool  // replicas can log in
 }
 
 // halt is why a server does not run though its process exists.
@@ -99,6 +103,9 @@ func (p *pod) launch() *process {
 		d.start.Position = data.Position{HasData: true, Replid: d.seen.replid, Offset: d.seen.offset, Forks: d.start.Forks}
 		d.madeUp = s.replid
 	}
+	if w.release != nil {
+		s.joinCluster()
+	}
 	w.trace(p, "server starts with data %d at %s:%d, complete since %d", s.data, s.replid, s.offset, s.since)
 	w.push(event{at: w.now + w.between(20*millisecond, 300*millisecond), kind: evBoot, pod: p.id, gen: s.gen})
 	return s.process
@@ -131,6 +138,11 @@ func (p *pod) toServer(e event) {
 		if e.gen == s.gen && s.runs {
 			s.loads = false
 			s.arm(p.world.between(0, second))
+		}
+		fallthrough
+	case evBus:
+		if e.gen == s.gen && s.view != nil {
+			s.gossip()
 		}
 	}
 }
@@ -190,7 +202,7 @@ func (s *valkey) save(clean bool) {
 		}
 	case s.pod.world.persists == appendOnly:
 		d.saved = saved{data: s.data}
-		if s.master && s.pod.leads() && s.alone() || s.source == nil && (s.replid == d.madeUp || s.offset == d.seen.offset) {
+		if s.master && s.pod.leads() && s.alone() || s.upstream() == nil && (s.replid == d.madeUp || s.offset == d.seen.offset) {
 			d.saved.since = s.since
 		}
 	case s.pod.world.persists == nothing:
@@ -203,6 +215,14 @@ func (s *valkey) save(clean bool) {
 // alone reports whether no replica can have what a busy disk keeps out of the append-only file.
 func (s *valkey) alone() bool {
 	return !slices.ContainsFunc(s.slots, func(r link) bool { return r.acked+maxLag >= s.seconds() })
+}
+
+// upstream returns the pod that the server replicates from, or tries to; nil if it is detached.
+func (s *valkey) upstream() *pod {
+	if s.view != nil && !s.logsIn {
+		return nil
+	}
+	return s.source
 }
 
 func (s *valkey) responds() bool { return s.runs && !s.loads && s.halted == 0 }

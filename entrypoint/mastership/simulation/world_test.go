@@ -1,9 +1,10 @@
-// Package simulation runs the pods of a release in a world of its own time: packages controller, mastership, server and
-// handover, as they ship. Networks, disks, Valkey's servers and the write endpoint are models, which fail. A schedule is a
+// Package simulation runs the pods of a release in a world of its own time: packages controller, mastership, server,
+// handover and cluster, as they ship. Networks, disks, Valkey's servers and the write endpoint are models, which fail. A schedule is a
 // seed: the same seed gives the same run, to the last event.
 package simulation
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"strings"
@@ -22,6 +23,7 @@ const (
 	evCron    kind = iota // a server's own, once a second
 	evStream              // a packet of a replication connection arrives
 	evCommand             // a client's write arrives at a server
+	evBus                 // a server of a cluster talks to the others
 	evBoot                // a server has loaded its data
 	evUnblock             // a hanging or busy server goes on
 
@@ -49,6 +51,7 @@ const (
 // event happens at a time, to a pod. gen ends those of a process that is no more.
 type event struct {
 	at   time.Duration
+	in   *world
 	gen  uint32
 	turn uint32 // of an evTask
 	pod  int16
@@ -65,14 +68,14 @@ type due struct {
 // numbered is how many bits of an order are the event's number. The rest is enough for an hour.
 const numbered = 22
 
-// world is one schedule's run.
+// world is the pods that elect one master: those of a release, or of one of its shards.
 type world struct {
+	*timeline
 	schedule
 	operator
-	*memory
-	rng *rand.Rand
-	now time.Duration
-	seq uint64
+	number int
+	name   string   // of the shard
+	names  []string // of its pods
 
 	pods  []*pod // every incarnation ever
 	named []*pod // the latest of each name
@@ -83,8 +86,18 @@ type world struct {
 	scenario scenario
 	history  history
 	checkers
+	aims []*aim
+}
+
+// timeline is one schedule's run.
+type timeline struct {
+	*memory
 	selection
-	aims      []*aim
+	worlds    []*world // the scenario of the first one says when the run ends
+	rng       *rand.Rand
+	now       time.Duration
+	seq       uint64
+	verbose   bool
 	counted   counters
 	violated  string
 	rule      string // the format of violated
@@ -104,6 +117,7 @@ type memory struct {
 
 func (w *world) push(e event) {
 	w.seq++
+	e.in = w
 	d := due{uint64(e.at)<<numbered | w.seq, int32(len(w.events))}
 	if n := len(w.free); n > 0 {
 		d.event, w.free = w.free[n-1], w.free[:n-1]
@@ -162,8 +176,10 @@ const maxEvents = 1_000_000
 // run goes on until the scenario ends or an invariant is broken.
 func (w *world) run() {
 	defer func() {
-		for _, p := range w.pods {
-			p.stopTasks()
+		for _, w := range w.worlds {
+			for _, p := range w.pods {
+				p.stopTasks()
+			}
 		}
 	}()
 	for len(w.queue) > 0 && w.violated == "" && !w.scenario.done() {
@@ -172,7 +188,7 @@ func (w *world) run() {
 		if w.counted.events++; w.counted.events > maxEvents {
 			w.fail(nil, "it does not end")
 		}
-		w.handle(e)
+		e.in.handle(e)
 	}
 }
 
@@ -235,7 +251,7 @@ func (w *world) trace(p *pod, format string, args ...any) {
 	if !w.tracing {
 		return
 	}
-	name := "-"
+	name := cmp.Or(w.name, "-")
 	if p != nil {
 		name = fmt.Sprintf("%s/%d", p.name, p.id)
 	}

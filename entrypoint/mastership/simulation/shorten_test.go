@@ -79,9 +79,9 @@ func replay(pl *plan, seed uint64, c excerpt, tracing bool) *world {
 	return w
 }
 
-// shrink returns the shortest part of a failed schedule that still breaks the same rule. It leaves out faults one by one, for as
+// shorten returns the shortest part of a failed schedule that still breaks the same rule. It leaves out faults one by one, for as
 // long as that is possible, and lets the rest end as early as possible.
-func shrink(pl *plan, seed uint64) excerpt {
+func shorten(pl *plan, seed uint64) excerpt {
 	best := replay(pl, seed, excerpt{}, false)
 	try := func(c excerpt, better func(*world) bool) bool {
 		w := replay(pl, seed, c, false)
@@ -118,7 +118,7 @@ func (w *world) left() (n int) {
 
 // report describes a failed schedule by its shortest part.
 func report(pl *plan, seed uint64) string {
-	whole, c := replay(pl, seed, excerpt{}, false), shrink(pl, seed)
+	whole, c := replay(pl, seed, excerpt{}, false), shorten(pl, seed)
 	w := replay(pl, seed, c, true)
 	return fmt.Sprintf("%s\nCut down from %d faults and %.1f s to %d faults and %.1f s:\n%s\nRepeat that with a trace:\n  go test ./entrypoint/mastership/simulation -run \"TestSchedules/^%s$\" -seed %d%s",
 		w.violated, whole.drawn, whole.now.Seconds(), w.left(), w.now.Seconds(), strings.Join(w.happened, "\n"), strings.ReplaceAll(pl.name, " ", "_"), seed, c.flags())
