@@ -264,12 +264,14 @@ repl-diskless-sync-delay 0
 repl-diskless-load on-empty-db
 %[4]s
 `, s.ip, s.dir, map[bool]string{true: "yes", false: "no"}[p.persists == appendOnly], role))
-	command.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	command.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL, Setpgid: true}
 	require.NoError(p.t, command.Start())
 	s.command = command
 	p.t.Cleanup(func() {
-		_ = command.Process.Kill()
-		_ = command.Wait()
+		if command.ProcessState == nil {
+			_ = syscall.Kill(-command.Process.Pid, syscall.SIGKILL) // with a child that would still write to the directory
+			_ = command.Wait()
+		}
 	})
 	require.EventuallyWithT(p.t, func(t *assert.CollectT) {
 		conn, err := resp.Dial(p.t.Context(), resp.Options{Addr: address, Timeout: patience})
