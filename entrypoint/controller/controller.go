@@ -366,6 +366,9 @@ func (c *Controller) wakeAt(at time.Duration) {
 func (c *Controller) setDesired(want mastership.Want) {
 	d := c.desired
 	d.MinReplicas, d.Frozen = want.MinReplicas, want.Frozen
+	if c.leaving.unused {
+		d.MinReplicas = mastership.Fenced // a pod that was replaced may still have a lease
+	}
 	if !c.records.saving() || want.Role == mastership.Detached || want.Role == mastership.HandsOff {
 		d.Role, d.Source = want.Role, want.Source
 	}

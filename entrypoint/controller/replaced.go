@@ -18,12 +18,13 @@ func (b *registry) replaced(p *Peer) bool {
 	return e != nil && p.Created < e.Created && p.Address != e.Address && b.now-e.lastHeard < rememberFor
 }
 
-// leaveReplaced shuts this pod down, because a later one has its name. It waits for no other pod.
+// leaveReplaced shuts this pod down, because a later one has its name. It refuses writes at once, and waits for no other pod.
 func (c *Controller) leaveReplaced(from string) {
 	if c.leaving.exiting {
 		return
 	}
 	c.Log.Error("a later pod has this pod's name: this one was deleted by force, or the clocks of their nodes differ", "peer", from)
 	c.leaving.deadline, c.leaving.unused = c.now+graceMargin, true
+	c.setDesired(c.desired.Want)
 	c.leave()
 }

@@ -9,10 +9,11 @@ import (
 
 // holdings is what a pod's server has held, and must hold.
 type holdings struct {
-	most       int32         // the most data that a poll has seen
-	owed       int32         // a confirmed write that the others rely on it to have; 0: none
-	lostAt     time.Duration // when its record last got a loss
-	leftMaster time.Duration // when it last said that it is intact while its server was detached
+	most       int32              // the most data that a poll has seen
+	owed       int32              // a confirmed write that the others rely on it to have; 0: none
+	owedBy     mastership.Version // the list from which it learned that, if it was off the list before
+	lostAt     time.Duration      // when its record last got a loss
+	leftMaster time.Duration      // when it last said that it is intact while its server was detached
 }
 
 // survives reports whether a write is confirmed, and its loss is not excused.
@@ -56,7 +57,7 @@ func (o *checker) noteLosses(r *mastership.Record) {
 		return e.Joined * uint64(count(e.ID == r.ID))
 	}
 	if t := o.world.terms[r.Members.Term]; t != nil && t.by != o && joined(&r.Members) != joined(&o.latest.Members) {
-		o.owed = t.lists[r.Members.Number-1].head
+		o.owed, o.owedBy = t.lists[r.Members.Number-1].head, r.Members.Version
 	}
 }
 

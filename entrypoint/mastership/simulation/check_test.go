@@ -110,6 +110,9 @@ func (p *pod) startChecker() {
 	if before := w.checkerOf(o.stored.ID); before != nil {
 		o.lasting = before.lasting
 	}
+	if newer(o.owedBy, o.stored.Members.Version) {
+		o.owed, o.owedBy = 0, mastership.Version{} // that list did not reach its disk: no pod that has it votes for this one
+	}
 	o.recordID, o.lastMaster = o.stored.ID, p.clock()
 	o.peers = map[string]*contact{}
 	p.checker, w.checkers.all = o, append(w.checkers.all, o)

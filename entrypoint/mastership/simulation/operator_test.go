@@ -9,7 +9,7 @@ import (
 
 // operations are the kinds of schedules in which an operator does something while any faults happen.
 var operations = []*plan{
-	{name: "pods deleted by force", stream: 101, share: 3, draw: func(w *world) scenario { return operate(w, &forced{at: w.between(second, 4*second)}) }},
+	{name: "pods deleted by force", stream: 101, share: 3, kept: []uint64{354043339656}, draw: func(w *world) scenario { return operate(w, &forced{at: w.between(second, 4*second)}) }},
 	{name: "restore", stream: 102, share: 3, draw: func(w *world) scenario { return operate(w, newRestore(w)) }},
 	{name: "upgrade", stream: 103, share: 2, draw: func(w *world) scenario { return operate(w, newUpgrade(w)) }},
 	{name: "data elsewhere", stream: 104, share: 1, draw: func(w *world) scenario { return operate(w, newRelocation(w)) }},
