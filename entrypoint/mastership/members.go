@@ -300,14 +300,12 @@ func (m *Machine) holders(offset int64, except *peer) (have, all int) {
 		if p == nil || p == except || !member.Data {
 			continue
 		}
-		if p.forgot(member) {
+		if p.forgot(member) || !m.config.Failover && p.removed() && m.now-p.echo >= removeAfter {
 			continue
 		}
+		all++
 		// Without failover, silent pods stay members for as long as they are the only ones that have a write.
-		silent := m.now-p.echo >= removeAfter
-		has := p.state.ID == member.ID && m.reached(p, offset) && (m.config.Failover || !silent)
-		have += count(has)
-		all += count(has || !silent || !p.removed()) // a pod that is gone for good will never get the write
+		have += count(p.state.ID == member.ID && m.reached(p, offset) && (m.config.Failover || m.now-p.echo < removeAfter))
 	}
 	return have, all
 }

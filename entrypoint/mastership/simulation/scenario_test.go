@@ -120,7 +120,7 @@ func (w *world) check(by time.Duration) bool {
 // recover ends whatever is wrong: all pods are there, and reach each other.
 func (w *world) recover() {
 	w.trace(nil, "all faults are over")
-	w.noDNS, w.loss = false, min(w.loss, 50) // with more loss, some pod is always out of touch
+	w.noDNS = false
 	clear(w.stalled[:])
 	for _, p := range w.named {
 		switch {
