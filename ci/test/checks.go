@@ -74,9 +74,8 @@ func (s *suite) unit(ctx context.Context) error {
 		// more of them run at once than there are processors. The stage helm runs those of the plugin.
 		s.goTest(ctx, ".", nil, "-race", "-short", "-skip", "TestFindsMistakes|TestSchedules", "-parallel", "5", "-timeout", "10m", "./charts/...", "./entrypoint/..."),
 		s.goTest(ctx, ".", nil, "-timeout", "5m", "./schema/..."),
+		// The seeds are always the same, so a change is what makes them fail. New ones fail now and then: see SAFETY.md.
 		s.goTest(ctx, ".", nil, "-timeout", "20m", simulation, "-first", "1"),
-		// New seeds find new mistakes. But they may fail whatever was changed, so only the stage long takes many.
-		s.goTest(ctx, ".", nil, "-short", "-timeout", "5m", "-run", "TestSchedules", simulation),
 		s.goTest(ctx, "ci", nil, "-timeout", "5m", "./..."),
 	)
 }
