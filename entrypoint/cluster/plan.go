@@ -43,7 +43,7 @@ type Node struct {
 	Lost      map[string]slot.Set `json:",omitempty"` // the slots whose owner has failed, by the owner's shard
 	Importing slot.Set            `json:",omitzero"`  // the slots that it is importing, key by key
 	Exported  slot.Set            `json:",omitzero"`  // the slots that it has just lost
-	Outdated  slot.Set            `json:"-"`          // the slots that its master has in its view, and no longer serves
+	Outdated  slot.Set            `json:"-"`          // the slots that a replica has to forget: see dropOutdated
 }
 
 // Report returns the part of a pod's report that comes from its server's view. Nodes are the reports of other pods. A
@@ -52,20 +52,25 @@ type Node struct {
 func (v View) Report(pod string, nodes []Node, now time.Duration) Node {
 	self := v.Self()
 	node := Node{ID: self.ID, Bus: self.Bus, Follows: self.Follows, Slots: self.Slots, Exported: v.exported, Lost: map[string]slot.Set{}}
-	reported := map[string]Node{}
+	reported, master := map[string]Node{}, Node{}
 	for _, n := range nodes {
 		if now-n.Age > v.Since+maxReportAge {
 			reported[n.ID] = n
 		}
 		if n.ID == self.Follows && n.Master {
-			node.Outdated = v.Member(n.ID).Slots.And(n.Exported)
+			master = n
 		}
+	}
+	// A report that is not clearly newer than the view only shows which slots the master has just moved.
+	node.Outdated = v.Member(master.ID).Slots.And(master.Exported)
+	if _, newer := reported[master.ID]; newer {
+		node.Outdated = v.Member(master.ID).Slots.Without(master.Slots)
+	}
+	if self.Replica {
+		node.Outdated = node.Outdated.Or(self.Slots)
 	}
 	for _, m := range v.Members {
 		if n, ok := reported[m.ID]; ok {
-			if m.ID == self.Follows && n.Master {
-				node.Outdated = m.Slots.Without(n.Slots)
-			}
 			m.Slots = m.Slots.And(n.Slots)
 		}
 		if !m.Failed {
@@ -127,7 +132,7 @@ func Plan(self string, expected []string, nodes []Node, view View) [][]string {
 	if slots := s.unknownSlots(); slots != (slot.Set{}) {
 		return s.claim(slots)
 	}
-	if commands := slices.Concat(s.meet(), s.forget(), s.endMoves(), s.dropMoved()); len(commands) > 0 {
+	if commands := slices.Concat(s.meet(), s.forget(), s.endMoves(), s.dropOutdated()); len(commands) > 0 {
 		return commands
 	}
 	return s.claimSlots()
@@ -258,9 +263,10 @@ func (s *clusterState) endMoves() [][]string {
 	return commands
 }
 
-// dropMoved makes a replica forget the slots that its master has moved to a server which this one does not hear. If it took
-// over with them, their new owner would delete their keys.
-func (s *clusterState) dropMoved() [][]string {
+// dropOutdated makes a replica forget two kinds of slots. Its master has moved some to a server that the replica does not hear:
+// if the replica took over with them, their new owner would delete their keys. And it may have claimed some itself, just as the
+// cluster made it a replica: they would never get a master.
+func (s *clusterState) dropOutdated() [][]string {
 	if s.self.Outdated == (slot.Set{}) {
 		return nil
 	}

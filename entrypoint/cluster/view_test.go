@@ -74,6 +74,12 @@ func TestReplicaHearsOfAMoveFromItsMaster(t *testing.T) {
 	require.Empty(t, view("0-7").After(master, time.Minute).Report("a-1-0", nil, time.Minute).Exported, "they may come back")
 }
 
+// The cluster made the server a replica right before it ran CLUSTER ADDSLOTSRANGE.
+func TestReplicaWithSlotsOfItsOwn(t *testing.T) {
+	view := View{Members: []Member{{ID: "a"}, {ID: "b", Self: true, Replica: true, Follows: "a", Slots: slots(t, "0-9")}}}
+	require.Equal(t, "0-9", view.Report("a-1-1", nil, 0).Outdated.String())
+}
+
 func TestMoved(t *testing.T) {
 	replica, master := Member{ID: "a", Self: true, Replica: true, Follows: "b"}, Member{ID: "b", Slots: slots(t, "0-9")}
 	view := View{Members: []Member{replica, master}}.After(View{}, 1)

@@ -132,6 +132,7 @@ type Counters struct {
 // New returns the controller of a pod that starts now.
 func New(o Options, start Start, now time.Duration) *Controller {
 	c := &Controller{Options: o, created: start.Created, now: now, observed: Observed{Status: &server.Status{}}, registry: newRegistry(o.Settings.PodName), backups: start.Backup}
+	c.registry.waitUntil = now + o.Settings.Election.BootstrapWait
 	c.messages = messages{inFlight: map[string]int{}, silent: map[string]bool{}}
 	c.counters.Handovers = map[string]int{}
 	c.otherShards = map[string]*shardState{}
@@ -190,11 +191,11 @@ func (c *Controller) handle(event any) {
 	case Unsaved:
 		c.records.problem = e.Problem
 	case peer.Survey:
-		c.step(c.registry.resolve(e, c.leaving.requested(), c.hasVolume))
-		c.updatePeerIPs()
+		c.updatePods(e)
 	case mastership.HandoverEnded:
 		c.handedOver(e)
 	case mastership.ClockJumped:
+		c.now-- // the next event has the same time, and other pods order heartbeats by theirs
 		c.postponeQueries(e.By)
 		c.step(e)
 	case NotMaster:
@@ -275,7 +276,13 @@ func (c *Controller) updateStatus(o Observed) {
 	if c.Settings.Role == settings.Shard {
 		c.updateView(o.Status)
 	}
-	c.step(c.machineStatus(o))
+	status := c.machineStatus(o)
+	for _, replica := range status.Replicas {
+		if c.registry.replacedAt(replica) {
+			c.Server.DisconnectReplica(replica)
+		}
+	}
+	c.step(status)
 	c.restoring(o.Status)
 	c.checkExternal(o.Status)
 }
@@ -364,13 +371,16 @@ func (c *Controller) wakeAt(at time.Duration) {
 // setDesired updates the server's desired state. While the record is not saved, the server becomes neither
 // master nor replica.
 func (c *Controller) setDesired(want mastership.Want) {
+	if c.leaving.replaced {
+		want = mastership.Want{MinReplicas: mastership.Fenced} // it may still have a lease, or a master
+	}
 	d := c.desired
 	d.MinReplicas, d.Frozen = want.MinReplicas, want.Frozen
-	if c.leaving.unused {
-		d.MinReplicas = mastership.Fenced // a pod that was replaced may still have a lease
-	}
 	if !c.records.saving() || want.Role == mastership.Detached || want.Role == mastership.HandsOff {
 		d.Role, d.Source = want.Role, want.Source
+	}
+	if d.Role != c.desired.Role {
+		d.Commands = nil // they were planned for the other role
 	}
 	d.MasterAddress, d.MasterNode, d.MasterReady, d.MasterPosition = "", "", false, data.Position{}
 	if master := c.registry.pods[d.Source]; master != nil {

@@ -24,13 +24,17 @@ const (
 // leaving is the state of the pod's shutdown.
 type leaving struct {
 	deadline time.Duration // of the grace period; 0: the pod was not told to stop
-	unused   bool          // no pod needs this one: see neverUsed and leaveReplaced
+	unused   bool          // see neverUsed
+	replaced bool          // see leaveReplaced
 	exiting  bool          // the pod shuts down its server
 	code     int           // the exit code
 	over     bool          // nothing is left to do
 }
 
 func (l *leaving) requested() bool { return l.deadline > 0 }
+
+// withdrawn reports whether the pod takes no part in the release any more.
+func (l *leaving) withdrawn() bool { return l.unused || l.replaced }
 
 type (
 	// Stop reports that the pod was told to stop (SIGTERM).

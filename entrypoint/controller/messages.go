@@ -89,7 +89,7 @@ const maxUnsent = 256
 
 // sendMessages sends messages. Those that depend on a record wait until that is saved.
 func (c *Controller) sendMessages(messages []mastership.Message) {
-	if c.leaving.unused {
+	if c.leaving.withdrawn() {
 		return
 	}
 	for _, m := range messages {

@@ -24,6 +24,7 @@ type orders struct {
 	sent    []mastership.Message
 	desired server.Desired
 	stopped bool
+	closed  []string // the addresses of replicas
 }
 
 func (o *orders) SaveRecord(mastership.Record, int) { o.records++ }
@@ -40,9 +41,13 @@ func detached(now time.Duration) Observed {
 }
 
 func newController(s settings.Settings) (*Controller, *orders) {
+	return restarted(s, mastership.Record{})
+}
+
+func restarted(s settings.Settings, record mastership.Record) (*Controller, *orders) {
 	o := &orders{}
 	s.PodName = "a-0"
-	return New(Options{Settings: s, Log: slog.New(slog.DiscardHandler), Server: o, Workers: o}, Start{ID: 1}, 0), o
+	return New(Options{Settings: s, Log: slog.New(slog.DiscardHandler), Server: o, Workers: o}, Start{ID: 1, Record: record}, 0), o
 }
 
 // A pod that restarts must remember what it told others.

@@ -21,6 +21,8 @@ type registry struct {
 	survey peer.Survey // the last lookup
 	listed bool        // DNS has known this pod
 	now    time.Duration
+	// waitUntil is how long a pod that has never had a master waits for its first complete lookup; 0: there was one.
+	waitUntil time.Duration
 
 	byAddress map[string]string // see names; nil: it has to be made again
 }
@@ -30,6 +32,8 @@ type entry struct {
 	Peer                     // what it last reported
 	lastHeard  time.Duration // when that was; 0: never
 	lastAnswer time.Duration // when it last answered a message: its own messages may have waited while this pod was frozen
+	earlier    string        // the IP of the previous pod of this name, ...
+	movedAt    time.Duration // ... and when this one first reported another
 	addresses  []string      // its addresses in DNS
 	absent     bool          // DNS says that there is no such pod
 	witness    bool          // it has a vote and no data
@@ -53,6 +57,9 @@ func (b *registry) update(p Peer) {
 	e := b.entry(p.Name)
 	if e.lastHeard == 0 || e.Address != p.Address {
 		b.byAddress = nil
+	}
+	if e.lastHeard > 0 && e.Address != p.Address {
+		e.earlier, e.movedAt = e.ip(), b.now
 	}
 	e.Peer, e.lastHeard, e.foreign = p, b.now, false
 	// The pod that had this address before is gone.
@@ -96,7 +103,7 @@ func (b *registry) name(ip string) string {
 		}
 	}
 	for _, name := range b.sorted {
-		if slices.Contains(b.pods[name].addresses, ip) {
+		if slices.Contains(b.pods[name].addresses, ip) && !b.replacedAt(ip) {
 			return name
 		}
 	}
@@ -123,6 +130,24 @@ func (b *registry) names() map[string]string {
 	return names
 }
 
+// updatePods handles the result of a DNS survey. A lookup that fails does not show that a pod is gone: it may have been
+// removed from the list of peers, and still have the only copy of the data.
+func (c *Controller) updatePods(s peer.Survey) {
+	b := &c.registry
+	for _, member := range c.status.Members {
+		if member.Pod != b.self && b.pods[member.Pod] == nil {
+			b.entry(member.Pod).witness = !member.Data
+		}
+	}
+	if !s.Partial {
+		b.waitUntil = 0
+	}
+	if pods := b.resolve(s, c.leaving.requested(), c.hasVolume); len(c.status.Members) > 0 || c.now >= b.waitUntil {
+		c.step(pods)
+	}
+	c.updatePeerIPs()
+}
+
 // resolve stores the result of a DNS survey, and returns the pods of the release.
 func (b *registry) resolve(s peer.Survey, leaving bool, volume func(pod string) bool) mastership.Pods {
 	b.byAddress = nil
@@ -145,16 +170,13 @@ func (b *registry) resolve(s peer.Survey, leaving bool, volume func(pod string) 
 		}
 		listed[name] = true
 		e := b.entry(name)
-		if e.foreign && leaving {
-			continue // nobody can take over from this pod
-		}
 		e.absent, e.witness = host.Absent && trusted, host.Witness
 		if len(host.Addresses) > 0 || e.absent {
 			e.addresses = host.Addresses
 		}
 		pods = append(pods, mastership.Pod{
 			Name: name, Set: statefulSet(name), Witness: host.Witness, Expected: host.Name != "", Volume: volume(name),
-			Presence: presence(len(host.Addresses) > 0, host.Absent && trusted),
+			Presence: presence(len(host.Addresses) > 0, host.Absent && trusted), Foreign: e.foreign,
 		})
 	}
 	b.remove(func(name string, e *entry) bool {

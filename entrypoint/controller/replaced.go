@@ -2,7 +2,12 @@
 
 package controller
 
-import "time"
+import (
+	"slices"
+	"time"
+
+	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
+)
 
 // A pod that was deleted by force may still run beside the next pod of its name, for example when its node comes back. The
 // others would take the two for one, and copy the old pod's data if the new one is master. So they ignore the pod that was
@@ -18,13 +23,22 @@ func (b *registry) replaced(p *Peer) bool {
 	return e != nil && p.Created < e.Created && p.Address != e.Address && b.now-e.lastHeard < rememberFor
 }
 
-// leaveReplaced shuts this pod down, because a later one has its name. It refuses writes at once, and waits for no other pod.
+// replacedAt reports whether the pod at an address was just replaced. Its server must not replicate: its own write endpoint
+// still has a lease, and would count it as a replica that confirms writes.
+func (b *registry) replacedAt(ip string) bool {
+	return slices.ContainsFunc(b.sorted, func(name string) bool {
+		e := b.pods[name]
+		return e.earlier == ip && b.now-e.movedAt < 2*mastership.LeaseTime
+	})
+}
+
+// leaveReplaced shuts this pod down, because a later one has its name. Its server is detached at once, and it waits for no other pod.
 func (c *Controller) leaveReplaced(from string) {
 	if c.leaving.exiting {
 		return
 	}
 	c.Log.Error("a later pod has this pod's name: this one was deleted by force, or the clocks of their nodes differ", "peer", from)
-	c.leaving.deadline, c.leaving.unused = c.now+graceMargin, true
+	c.leaving.deadline, c.leaving.replaced = c.now+graceMargin, true
 	c.setDesired(c.desired.Want)
 	c.leave()
 }

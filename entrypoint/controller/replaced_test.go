@@ -8,6 +8,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/helm-valkey/helm-valkey/entrypoint/info"
+	"github.com/helm-valkey/helm-valkey/entrypoint/peer"
 	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
 )
 
@@ -29,8 +31,23 @@ func TestIgnoresAReplacedPod(t *testing.T) {
 	require.Equal(t, "10.0.0.2", c.registry.ip("b-0"))
 }
 
-func (o *orders) WithdrawVotes()     {}
-func (o *orders) Stop(time.Duration) { o.stopped = true }
+// The write endpoint of the old pod would count its own server as a replica that confirms writes.
+func TestDisconnectsAReplacedPod(t *testing.T) {
+	c, o := newController(settings.Settings{Home: "a-0", Election: settings.Election{Failover: true}})
+	c.Handle(time.Second, peer.Survey{Listed: true, Hosts: []peer.Host{{Name: "b-0", Addresses: []string{"10.0.0.2"}}}})
+	master := detached(time.Second)
+	master.Info = info.Info{"role": "master", "connected_slaves": "1", "slave0": "ip=10.0.0.2,port=6379,state=online"}
+	for _, p := range []Peer{{Name: "b-0", Address: "10.0.0.2:6379", Created: 1}, {Name: "b-0", Address: "10.0.0.3:6379", Created: 2}} {
+		require.Empty(t, o.closed)
+		c.Handle(time.Second, Incoming{Envelope{Sender: p}, make(chan Envelope, 1)})
+		c.Handle(time.Second, master)
+	}
+	require.Equal(t, []string{"10.0.0.2"}, o.closed)
+}
+
+func (o *orders) DisconnectReplica(ip string) { o.closed = append(o.closed, ip) }
+func (o *orders) WithdrawVotes()              {}
+func (o *orders) Stop(time.Duration)          { o.stopped = true }
 
 func TestReplacedPodLeaves(t *testing.T) {
 	c, o := newController(settings.Settings{Home: "a-0", Election: settings.Election{Failover: true}})

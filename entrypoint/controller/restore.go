@@ -132,7 +132,7 @@ func (c *Controller) forgetBackup() {
 func (c *Controller) fetched(f Fetched) {
 	r := &c.restore
 	switch {
-	case c.leaving.unused:
+	case c.leaving.withdrawn():
 		// This pod exits without a handover, so it must not accept writes.
 	case !r.due:
 		// Another pod is master now.
@@ -179,7 +179,7 @@ func (c *Controller) restoreFailed(err error) {
 // restoring checks whether the server has loaded the backup.
 func (c *Controller) restoring(observed *server.Status) {
 	r := &c.restore
-	if !r.loads || c.leaving.unused || observed.Process == r.process || observed.State != mastership.Up {
+	if !r.loads || c.leaving.withdrawn() || observed.Process == r.process || observed.State != mastership.Up {
 		return
 	}
 	if !observed.Restored {

@@ -83,6 +83,7 @@ type Pod struct {
 	Expected bool     // it is in the list of peers
 	Volume   bool     // its data outlives the pod
 	Presence Presence // in DNS
+	Foreign  bool     // it has another key, so the two pods can't talk
 }
 
 // Presence says whether a pod exists.

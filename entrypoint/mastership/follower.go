@@ -143,8 +143,8 @@ func (m *Machine) handlePreVote(p *peer, e *Message) {
 		p.preVotesSince = m.now
 	}
 	p.lastPreVote = m.now
-	if m.role != candidate || !p.vote || !e.State.Intact {
-		// Messages can arrive out of order: the pod may have lost its data after this one, and then voted.
+	if m.role != candidate || !p.vote {
+		// Messages can arrive out of order: the pod may have lost its data or its record after this one, and then voted.
 		p.voterState = e.State
 	}
 	t := m.record.Promised

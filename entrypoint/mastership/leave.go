@@ -14,6 +14,9 @@ type leaving struct {
 	unlistedSince time.Duration // since when no name of the release is in DNS; 0: one is
 	releaseStops  bool          // the whole release was told to stop: see detectReleaseStop
 	shardsStay    bool          // see OtherShards
+	// foreign is true if some pods have another key. They can't take over, so this pod counts them as gone and does not wait
+	// for them. But they may have newer data, so it must not be elected.
+	foreign bool
 }
 
 // orphaned is how long a pod that was told to stop waits for a master, if its data outlives it. The pods may need the
@@ -53,7 +56,7 @@ func (m *Machine) stepLeaving() {
 		m.record.Ended, m.out.Save = true, true
 	}
 	m.wake(l.deadline)
-	if m.role == follower && m.leader == "" && (m.self.Volume || m.config.Witness) {
+	if m.role == follower && m.leader == "" && (m.self.Volume || m.config.Witness || l.foreign) {
 		m.out.Exit = m.out.Exit || m.now-m.candidacy.noMasterSince >= orphaned
 		m.wake(m.candidacy.noMasterSince + orphaned)
 	}

@@ -178,10 +178,14 @@ func (m *Machine) updatePods(pods Pods) {
 	for _, p := range m.peers {
 		p.Pod = Pod{Name: p.Name, Set: p.Set, Witness: p.Witness, Presence: Absent}
 	}
+	m.leaving.foreign = false
 	for _, pod := range pods {
-		if pod.Name == m.config.Pod {
+		switch {
+		case pod.Name == m.config.Pod:
 			m.self = pod
-		} else {
+		case pod.Foreign && m.leaving.deadline > 0:
+			m.leaving.foreign = true
+		default:
 			m.ensurePeer(pod.Name).Pod = pod
 		}
 	}

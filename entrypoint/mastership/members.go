@@ -258,7 +258,9 @@ func (m *Machine) updatePeer(p *peer) {
 			p.lastStray = m.now
 		}
 	}
-	if i >= 0 && !p.state.Intact && p.state.Losses != 0 && p.state.Losses != p.losses {
+	if i < 0 {
+		p.loss, p.cleared = mark{}, 0 // it misses each new write
+	} else if !p.state.Intact && p.state.Losses != 0 && p.state.Losses != p.losses {
 		p.losses, p.loss = p.state.Losses, mark{since: m.now}
 		m.out.Poll = true
 	}
@@ -300,12 +302,14 @@ func (m *Machine) holders(offset int64, except *peer) (have, all int) {
 		if p == nil || p == except || !member.Data {
 			continue
 		}
-		if p.forgot(member) || !m.config.Failover && p.removed() && m.now-p.echo >= removeAfter {
+		if p.forgot(member) {
 			continue
 		}
-		all++
 		// Without failover, silent pods stay members for as long as they are the only ones that have a write.
-		have += count(p.state.ID == member.ID && m.reached(p, offset) && (m.config.Failover || m.now-p.echo < removeAfter))
+		silent := m.now-p.echo >= removeAfter
+		has := p.state.ID == member.ID && m.reached(p, offset) && (m.config.Failover || !silent)
+		have += count(has)
+		all += count(has || !silent || !p.removed()) // a pod that is gone for good will never get the write
 	}
 	return have, all
 }

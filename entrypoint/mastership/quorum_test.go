@@ -149,6 +149,28 @@ func TestLatePreVoteDoesNotMakeAVoteBetter(t *testing.T) {
 	require.Equal(t, StateMaster, m.Status().State)
 }
 
+// A pod sends a pre-vote, loses its record, and votes. That is not the vote of the member.
+func TestLatePreVoteOfALostRecord(t *testing.T) {
+	now := 2 * LeaseTime
+	m := voter(now)
+	m.Step(now, Pods{{Name: "a", Expected: true}, {Name: "b", Expected: true}, {Name: "c", Expected: true}})
+	m.becomeCandidate()
+	m.Step(now, &Message{Kind: Vote, From: "a", To: "b", Term: m.Record().Promised, Echo: now, Granted: true, State: State{ID: 2}})
+	m.Step(now, &Message{Kind: PreVote, From: "a", To: "b", State: State{ID: 1}})
+	require.False(t, m.majority())
+}
+
+// A pod restarts with a new key before the others have it, and is told to stop. They go on without it.
+func TestPodWithAnotherKeyLeavesWithoutAnElection(t *testing.T) {
+	now := 2 * LeaseTime
+	m := voter(now)
+	m.Step(now, Stop{Deadline: time.Hour})
+	m.Step(now, Pods{{Name: "a", Expected: true, Presence: Exists, Foreign: true}, {Name: "b", Expected: true, Presence: Exists}, {Name: "c", Expected: true, Presence: Exists, Foreign: true}})
+	require.False(t, m.Step(now+time.Second, Tick{}).Exit)
+	require.Equal(t, StateWaiting, m.Status().State)
+	require.True(t, m.Step(now+orphaned, Tick{}).Exit)
+}
+
 // DNS may not list a new pod for a while. One that has just spoken exists, and may hold data.
 func TestUnlistedPodThatSpeaksIsNotGone(t *testing.T) {
 	for _, speaks := range []bool{false, true} {

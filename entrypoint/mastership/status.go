@@ -119,6 +119,8 @@ func (m *Machine) obstacle() string {
 	switch {
 	case m.now < m.votedUntil:
 		return "the last master may still come back"
+	case m.self.Name == "":
+		return "DNS does not answer yet"
 	case !m.positionFinal(m.config.Pod):
 		return "this pod's server does not answer yet"
 	case len(missing) > 0:

@@ -35,8 +35,11 @@ type pod struct {
 	paused time.Duration // since when it stands still, if the host sets the wall clock afterwards
 	jumps  time.Duration // of the clock, that PID 1 has not noticed yet
 	rate   float64
+	// skipped is true once the clock has stood still, or jumped.
+	skipped bool
 
 	gen          uint32 // of PID 1
+	clockID      uint64 // its Config.ID
 	controller   *controller.Controller
 	tick         time.Duration // its next one, by the world's clock
 	server       valkey
@@ -114,7 +117,8 @@ func (p *pod) begin() {
 	p.watched = p.newServer(options)
 	options.Server = p.watched
 	p.startChecker()
-	p.controller = controller.New(options, controller.Start{Record: p.disk.record, ID: w.rng.Uint64() | 1, Created: p.created}, p.clock())
+	p.clockID = w.rng.Uint64() | 1
+	p.controller = controller.New(options, controller.Start{Record: p.disk.record, ID: p.clockID, Created: p.created}, p.clock())
 	p.resolve()
 	w.push(event{at: w.now + second, kind: evSecond, pod: p.id, gen: p.gen})
 	if !p.witness {

@@ -142,7 +142,9 @@ func (s *valkey) clusterCommand(args []string) (reply string, err error) {
 		if m == nil || m == v.self || m.follows != "" || s.master && (v.self.slots != slot.Set{} || s.data != 0) {
 			return "", resp.Error("ERR can't replicate")
 		}
-		s.followMember(m)
+		if s.followMember(m); !w.redis {
+			s.broadcast()
+		}
 	case "FAILOVER":
 		old := v.master()
 		if old == nil || old == v.self {

@@ -153,7 +153,8 @@ func (o *checker) checkCandidacy(r *mastership.Record) {
 		Term: r.Promised, by: o, process: o.known.process,
 		requests: map[time.Duration]voteRequest{}, bound: map[uint64]time.Duration{}, forgiven: map[string]uint64{},
 	}
-	if !h.within(h.head, o.known.data) && !h.within(h.head, o.server.data) {
+	// If its server has just ended, so will the candidacy (invariant 10).
+	if !h.within(h.head, o.known.data) && !h.within(h.head, o.server.data) && o.server.gen == o.known.process {
 		t.missing = h.head
 	}
 	w.terms[t.Term], o.candidateAt = t, now
@@ -192,7 +193,7 @@ func (o *checker) checkElection(t *term, r *mastership.Record) {
 	for _, m := range o.incoming().Messages {
 		enough = enough || o.enoughVotes(t, &m.Members)
 	}
-	if left := o.leftOut(t); !enough && left != "" && !o.told { // one that has to stop ignores pods with another key
+	if left := o.leftOut(t); !enough && left != "" {
 		o.violates("is elected by too few intact members, and without %s", left)
 	}
 }

@@ -91,7 +91,7 @@ func (o *checker) checkEndpoint() {
 		o.violates("relays replies of %v that its endpoint had withheld, although there was an election since", before.term)
 	}
 	t := w.terms[o.route.term]
-	if t == nil || len(t.lists) == 0 || o.slept != 0 || t.by.slept != 0 {
+	if t == nil || len(t.lists) == 0 || o.skipped || t.by.skipped {
 		return // a lease may last too long if a clock stood still
 	}
 	covered := t.lease
@@ -116,7 +116,7 @@ func (o *checker) checkFence() {
 	case t == nil && want.MinReplicas != mastership.Fenced:
 		o.violates("is not master, and does not fence its server")
 	}
-	if t == nil || o.slept != 0 || w.now < t.promised() {
+	if t == nil || o.skipped || w.now < t.promised() {
 		return
 	}
 	if want.MinReplicas != mastership.Fenced {

@@ -132,7 +132,7 @@ func (o *checker) checkHeartbeat(m *mastership.Message, current bool) {
 	if lease.Hung {
 		w.reach(hung, o.pod, to)
 	}
-	if lease.Go && to.told {
+	if lease.Go && to.told && lease.For == to.clockID {
 		o.checkDismissal(t, m)
 	}
 }

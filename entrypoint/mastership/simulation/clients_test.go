@@ -147,7 +147,7 @@ func (s *valkey) strays() bool {
 		until := p.woke + w.wakes()
 		woken := p.woke > 0 && (w.now < until || s.slept < until && w.now-s.woke < 100*millisecond) // it still reads what was sent before
 		own, its := &s.pod.latest, &p.latest
-		member := slices.ContainsFunc(own.Members.Pods, func(e mastership.Member) bool { return e.Pod == p.name })
+		member := slices.ContainsFunc(own.Members.Pods, func(e mastership.Member) bool { return e.Pod == p.name && e.ID == its.ID })
 		returns := (!member || its.Promised.Number < own.Promised.Number) && (s.pod.frozen || w.now-r.since < settledEvery+w.wakes())
 		detaches := p.watched.Desired().Role == mastership.Detached && (p.watched.polling || w.now-p.server.woke < w.wakes())
 		return p.frozen || woken || returns || detaches

@@ -303,15 +303,19 @@ func (w *world) orderHandover() {
 	}
 }
 
-// killAll ends all pods at once. What no disk keeps is lost, so it needs one.
+// killAll ends all containers at once. What no disk keeps is lost, so it needs one. A container that was told to stop would not
+// start again. And if it went on, too many others would have lost their data.
 func (w *world) killAll() over {
+	if slices.ContainsFunc(w.present(), func(p *pod) bool { return p.told }) {
+		return over{}
+	}
 	if !w.volumes || w.persists != appendOnly || slices.Contains(w.damaged[:], true) || slices.Contains(w.forgot[:], true) {
 		return over{}
 	}
 	w.trace(nil, "everything restarts")
 	w.waiveKeys()
 	m, h := w.master(), &w.history
-	led := m != nil && !m.told && m.server.master && h.within(h.head, m.server.data)
+	led := m != nil && m.server.master && h.within(h.head, m.server.data)
 	if !led {
 		h.waived = w.now // replies that are on their way
 	}
@@ -320,7 +324,7 @@ func (w *world) killAll() over {
 		known = max(known, p.disk.seen.offset)
 	}
 	for _, p := range w.named {
-		if p != nil && p.alive && !p.told {
+		if p != nil && p.alive {
 			s := &p.server
 			// The position of each file is recorded once a second, but not while the server hangs.
 			inSync := s.master || s.up || s.runs && (p.clock()-s.heard < second || p.disk.seen.offset >= known)

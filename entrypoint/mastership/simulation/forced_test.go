@@ -29,6 +29,9 @@ func (f *forced) step(w *world, s *operated) {
 			f.choose(w)
 		}
 	case !p.alive:
+		if damaged, _ := w.losses(); damaged > w.copies() && !w.volumes {
+			w.tooMuchLost() // a full sync from the old pod began after it was deleted
+		}
 		f.finish(w)
 	case f.at > 0:
 		if w.now >= f.at {

@@ -89,7 +89,7 @@ func (p *pod) freeze(d time.Duration, server, clocks bool) {
 	case clocks && w.chance(50):
 		p.paused = w.now
 	case clocks:
-		p.slept += d
+		p.slept, p.skipped = p.slept+d, true
 		p.stood = w.now + d
 	}
 	w.push(event{at: w.now + d, kind: evThaw, pod: p.id, gen: p.freezes})
@@ -126,7 +126,7 @@ func (p *pod) startClock() {
 func (p *pod) jump(d time.Duration) {
 	d = min(d, clock.MaxJump)
 	p.world.trace(p, "clock jumps by %s", d)
-	p.slept -= d
+	p.slept, p.skipped = p.slept-d, true
 	p.jumps += time.Duration(float64(d) * p.rate)
 }
 

@@ -120,7 +120,7 @@ func (w *world) check(by time.Duration) bool {
 // recover ends whatever is wrong: all pods are there, and reach each other.
 func (w *world) recover() {
 	w.trace(nil, "all faults are over")
-	w.noDNS = false
+	w.noDNS, w.loss = false, min(w.loss, 10) // with more loss, some pod is always out of touch
 	clear(w.stalled[:])
 	for _, p := range w.named {
 		switch {

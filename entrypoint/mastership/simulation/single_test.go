@@ -1,6 +1,7 @@
 package simulation
 
 import (
+	"slices"
 	"time"
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
@@ -20,8 +21,9 @@ type single struct {
 
 // limits are how long clients may wait after a fault, with a slow network.
 var limits = map[fault]time.Duration{
-	serverDies: 1500 * millisecond, containerDies: 1500 * millisecond, handoverOrdered: 1500 * millisecond, diskStalls: 1500 * millisecond,
+	serverDies: 1500 * millisecond, containerDies: 1500 * millisecond, handoverOrdered: 1500 * millisecond,
 	podDies: 2500 * millisecond, serverHangs: 3000 * millisecond,
+	diskStalls: 2500 * millisecond, // a replica that can't answer may connect again while it is removed: see acks in package mastership
 	podFreezes: 3000 * millisecond, // the pod may wake during the election, with newer data than the candidate
 }
 
@@ -61,7 +63,11 @@ func (s *single) step(w *world) {
 			}
 		}
 	case settling:
-		if m := w.master(); s.hung != nil && m != nil && m != s.hung {
+		stuck := s.hung != nil && w.now > s.at-settleWithin && s.hung.aloneIntact()
+		if stuck {
+			w.tooMuchLost()
+		}
+		if m := w.master(); stuck || s.hung != nil && m != nil && m != s.hung {
 			// Its liveness probe fails, so the kubelet restarts the container.
 			s.hung.restart(false)
 			s.hung = nil
@@ -107,6 +113,11 @@ func (s *single) hang(w *world) {
 			w.history.waive(w.now)
 		}
 	}
+}
+
+// aloneIntact reports whether all other pods may have lost writes. Then PID 1 does not kill a server that hangs.
+func (p *pod) aloneIntact() bool {
+	return !slices.ContainsFunc(p.world.present(), func(q *pod) bool { return q != p && !q.witness && q.latest.Losses == q.latest.Cleared })
 }
 
 // failsOver reports whether any one pod can be lost without a long pause.
