@@ -30,7 +30,7 @@ func NextMove(self string, expected []string, nodes []Node, view View) (move Mov
 		return Move{}, obstacle
 	}
 	if i := slices.IndexFunc(s.nodes, func(n Node) bool { return n.Follows == own.ID && len(n.Lost) > 0 }); i >= 0 {
-		return Move{}, s.nodes[i].Pod + " does not reach all masters" // it may not hear of the move: see dropMoved
+		return Move{}, s.nodes[i].Pod + " does not reach all masters" // it may not hear of the move: see dropOutdated
 	}
 	if move, ok := s.halfMoved(); ok {
 		return move, ""

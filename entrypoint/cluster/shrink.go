@@ -35,8 +35,8 @@ type Memory struct {
 	Limit int64 // 0: no limit, or the server evicts keys
 }
 
-// Shrunk reports whether these shards own all slots, and will keep them. They are among the first ones that stay. A master that
-// does not know yet that the others are removed may still move slots there.
+// Shrunk reports whether the given shards own all slots, and will keep them. Stay is the new number of shards. A master that still
+// expects more shards does not count, because it may move slots to a removed shard.
 func Shrunk(stay int, shards []string, nodes []Node) bool {
 	keep := slices.DeleteFunc(slices.Clone(nodes), func(n Node) bool { return n.Exporting || n.Shards > stay })
 	return Missing(shards, keep) == 0

@@ -353,7 +353,9 @@ func (c *Controller) step(event mastership.Event) {
 	c.wakeAt(out.Wake)
 	c.status = c.machine.Status()
 	c.updateRoute()
-	c.checkMove()
+	if c.desired.MinReplicas == mastership.Fenced {
+		c.cancelMove() // another master may have newer keys
+	}
 	c.giveUp()
 	c.failBack()
 	c.settleRestore()

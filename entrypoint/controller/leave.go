@@ -73,8 +73,8 @@ func (c *Controller) beginStop() {
 		c.leave()
 		return
 	}
-	if c.moving.cancel != nil && !c.beingRemoved() {
-		c.moving.cancel()
+	if !c.beingRemoved() {
+		c.cancelMove()
 	}
 	c.step(mastership.Stop{Deadline: c.now + max(last, 0)})
 }

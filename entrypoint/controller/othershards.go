@@ -203,6 +203,9 @@ func (c *Controller) updateShard(d ShardReported) {
 	}
 	before := masterSlots(n.report.Nodes)
 	n.report, n.at = d.Report, d.At
+	if c.moving.move.LostTarget(n.report.Nodes) {
+		c.cancelMove()
+	}
 	c.trust(&n.report.Master)
 	c.setShardRoute(d.Shard, n)
 	if masterSlots(n.report.Nodes) != before {

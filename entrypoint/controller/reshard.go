@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/cluster"
-	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
 )
 
 // moving is the state of moving slots to another shard, one move at a time.
@@ -55,9 +54,9 @@ func (c *Controller) startMove() {
 	c.moving.move, c.moving.cancel = move, c.Workers.MoveSlots(SlotMove{move, atOnce})
 }
 
-// checkMove cancels a move once either master may have been replaced. The keys of the source may be outdated then.
-func (c *Controller) checkMove() {
-	if c.moving.cancel != nil && (c.desired.MinReplicas == mastership.Fenced || c.moving.move.LostTarget(c.nodes())) {
+// cancelMove cancels the move that is under way, if there is one.
+func (c *Controller) cancelMove() {
+	if c.moving.cancel != nil {
 		c.moving.cancel()
 	}
 }

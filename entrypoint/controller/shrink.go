@@ -61,9 +61,7 @@ func (c *Controller) chooseShards() {
 	}
 	if n != len(c.desiredShards) && len(c.desiredShards) > 0 {
 		c.Log.Info("the number of shards has changed", "shards", n, "before", len(c.desiredShards))
-		if c.moving.cancel != nil {
-			c.moving.cancel() // the slots may have to go elsewhere now
-		}
+		c.cancelMove() // the slots may have to go elsewhere now
 	}
 	c.desiredShards = shards[:n]
 }

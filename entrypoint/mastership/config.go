@@ -5,7 +5,7 @@ import "time"
 // Config is the machine's configuration, from the release's values.
 type Config struct {
 	Pod     string
-	ID      uint64 // random, new with each process: it names its clock, and a new record
+	ID      uint64 // random, and new in each process; identifies the clock, and becomes Record.ID if there is no record
 	Epoch   int64  // the Unix time when the machine's clock was 0, for people
 	Last    int64  // the Unix time when the previous pod of this name last worked; 0: there was none
 	Witness bool   // the pod has a vote and no data

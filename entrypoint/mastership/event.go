@@ -41,7 +41,7 @@ type Server struct {
 	LinkUp      bool          // the replica follows the stream; false during a full sync
 	Syncing     bool          // a full sync is running, or failed after the old data was dropped
 	Resynced    time.Duration // if a full sync has ended since the last Server event: a time before it began; otherwise 0
-	Flushed     bool          // its keys are about to be deleted, so that it can become a replica
+	Flushed     bool          // all keys are about to be deleted, so that the server can become a replica
 	History     string        // master_replid
 	Before      string        // the previous replication id, if it is known: History continues it
 	Offset      int64         // master_repl_offset

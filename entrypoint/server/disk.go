@@ -75,7 +75,7 @@ func (w *watcher) persist() {
 	}
 }
 
-// mayRetry reports whether it is time to find out if a disk that failed works again.
+// mayRetry reports whether it is time to test a disk that has failed.
 func (w *watcher) mayRetry() bool {
 	if w.status.UnwritableSince == 0 || w.now() < w.disk.retryAt || !w.dir.IsFree(w.status.Info.Int("used_memory_dataset")) {
 		return false

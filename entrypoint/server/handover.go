@@ -39,8 +39,9 @@ func (w *watcher) resumeWrites() bool {
 	return true
 }
 
-// redirectsWrites reports whether the server sends writes to another one: it is a replica, or has lost its slots in a
-// cluster. There, an old master does not always become a replica by itself. One that never had slots may be about to get some.
+// redirectsWrites reports whether the server sends writes to another server. A replica does. In a cluster, so does a master
+// without slots, because an old master does not always become a replica by itself. During a handover, such a master does not
+// count: it may be about to get its first slots.
 func (w *watcher) redirectsWrites(d *Desired) bool {
 	if !w.settings.Sharded() {
 		return !w.status.Master()

@@ -24,7 +24,7 @@ type Status struct {
 	syncAfter    time.Duration // the full sync that runs, or else the next one, began after this
 	Resynced     time.Duration // syncAfter of a full sync that ended since the server was last up; 0: none did
 	SyncDropped  bool          // a full sync has dropped the old data, and has not ended
-	Flushed      bool          // its keys are about to be deleted: only one status says so
+	Flushed      bool          // all keys are about to be deleted; true in one status only
 	MinReplicas  int           // min-replicas-to-write
 	forks        []data.Fork   // where the earlier histories of the data ended
 	Nodes        string        // the reply to CLUSTER NODES

@@ -20,16 +20,7 @@ import (
 	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
 )
 
-const (
-	shrinkEvery = time.Second
-	// shrinkFor is how long the pods follow an order. If this process dies, the slots move back after
-	// that.
-	shrinkFor = 20 * time.Second
-	// shrunkFor is how long they follow the last order: until Helm has removed the pods, and the others
-	// know it.
-	shrunkFor = 5 * time.Minute
-	askFor    = 3 * time.Second
-)
+const askFor = 3 * time.Second
 
 // runShrink makes the pods of a release move all slots to the first shards. It returns when the other shards
 // are empty and can be removed.
@@ -64,26 +55,22 @@ type shrinking struct {
 }
 
 func (s shrinking) run(ctx context.Context, progress shrink.Progress) error {
-	began := time.Now()
-	before := -1
-	// The first order is empty. It only reads the state, to check that the keys fit before any slot
-	// moves.
-	for order := (cluster.Order{}); ; order = (cluster.Order{Shards: progress.Shards, For: shrinkFor}) {
-		states, problem := s.ask(ctx, order)
-		if progress.Done(states) {
-			_, _ = s.ask(ctx, cluster.Order{Shards: progress.Shards, For: shrunkFor})
+	var problem error
+	send := func(order cluster.Order) (states []cluster.ShrinkStatus) {
+		states, problem = s.ask(ctx, order)
+		return states
+	}
+	for began, before := time.Now(), -1; ; before = progress.Left() {
+		switch done, err := progress.Step(time.Since(began), send); {
+		case err != nil:
+			return errors.Join(err, problem)
+		case done:
 			fmt.Fprintf(s.stdout, "%d shards have all keys (%s)\n", progress.Shards, time.Since(began).Round(time.Second))
 			return nil
+		case progress.Left() != before:
+			fmt.Fprintf(s.stdout, "%d slots have to move to the first %d shards\n", progress.Left(), progress.Shards)
 		}
-		left, err := progress.Update(time.Since(began), states)
-		if err != nil {
-			return errors.Join(err, problem)
-		}
-		if left != before {
-			fmt.Fprintf(s.stdout, "%d slots have to move to the first %d shards\n", left, progress.Shards)
-		}
-		before = left
-		if err := clock.Sleep(ctx, shrinkEvery); err != nil {
+		if err := clock.Sleep(ctx, shrink.Interval); err != nil {
 			return err
 		}
 	}

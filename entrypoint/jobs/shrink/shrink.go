@@ -21,8 +21,36 @@ type Progress struct {
 	moved     time.Duration // when the last slot moved
 }
 
-// Done reports whether the other shards can be removed, given the states of all pods.
-func (p *Progress) Done(states []cluster.ShrinkStatus) bool {
+const (
+	// Interval is the time between two steps.
+	Interval = time.Second
+	// orderFor is how long the pods follow an order. If the job dies, the slots move back after that.
+	orderFor = 20 * time.Second
+	// lastOrderFor is how long they follow the last order: until Helm has removed the pods, and the others know it.
+	lastOrderFor = 5 * time.Minute
+)
+
+// Step sends the next order to all pods, and reports whether the other shards can be removed. The first order is empty. It only
+// reads the states, to check that the keys fit before any slot moves.
+func (p *Progress) Step(now time.Duration, send func(cluster.Order) []cluster.ShrinkStatus) (done bool, err error) {
+	var order cluster.Order
+	if p.began {
+		order = cluster.Order{Shards: p.Shards, For: orderFor}
+	}
+	states := send(order)
+	if p.done(states) {
+		send(cluster.Order{Shards: p.Shards, For: lastOrderFor})
+		return true, nil
+	}
+	_, err = p.update(now, states)
+	return false, err
+}
+
+// Left returns how many slots still had to move at the last step.
+func (p *Progress) Left() int { return p.remaining }
+
+// done reports whether the other shards can be removed, given the states of all pods.
+func (p *Progress) done(states []cluster.ShrinkStatus) bool {
 	shards, nodes := p.split(states)
 	return cluster.Shrunk(p.Shards, shards, nodes)
 }
@@ -38,8 +66,8 @@ func (p *Progress) split(states []cluster.ShrinkStatus) (shards []string, nodes 
 	return shards, nodes
 }
 
-// Update returns how many slots still have to move. It returns an error if there is no progress.
-func (p *Progress) Update(now time.Duration, states []cluster.ShrinkStatus) (left int, err error) {
+// update returns how many slots still have to move. It returns an error if there is no progress.
+func (p *Progress) update(now time.Duration, states []cluster.ShrinkStatus) (left int, err error) {
 	left = cluster.Missing(p.split(states))
 	moving := slices.ContainsFunc(states, func(state cluster.ShrinkStatus) bool { return state.Moving })
 	if !p.began && left > 0 {

@@ -26,7 +26,7 @@ func TestShrink(t *testing.T) {
 	s := Progress{Shards: 3, Timeout: patience}
 	update := func(now time.Duration, left int, states []cluster.ShrinkStatus) error {
 		t.Helper()
-		got, err := s.Update(now, states)
+		got, err := s.update(now, states)
 		require.Equal(t, left, got)
 		return err
 	}
@@ -40,19 +40,19 @@ func TestShrink(t *testing.T) {
 	require.NoError(t, update(time.Hour+4*patience, 3383, stuck))
 	require.EqualError(t, update(time.Hour+4*patience+1, 3383, stuck), "3383 slots of the removed shards have not moved for 1m0s: a-1 has no master")
 	require.ErrorContains(t, update(time.Hour+5*patience, 3383, stuck[:3]), "their shards report no master")
-	require.False(t, s.Done(stuck))
+	require.False(t, s.done(stuck))
 	shrunk := states(t, "0-8191", "8192-12287", "12288-16383", "")
-	require.True(t, s.Done(shrunk))
+	require.True(t, s.done(shrunk))
 	shrunk[0].Shards = 4
-	require.False(t, s.Done(shrunk), "a master has not got the order")
-	require.True(t, (&Progress{Shards: 4}).Done(shrunk[:3]), "the fourth shard has never started")
+	require.False(t, s.done(shrunk), "a master has not got the order")
+	require.True(t, (&Progress{Shards: 4}).done(shrunk[:3]), "the fourth shard has never started")
 }
 
 // A shard that the pods' list doesn't have any more goes as well.
 func TestShrinkAfterTheListChanged(t *testing.T) {
 	all := states(t, "0-8191", "8192-12287", "12288-16000", "16001-16383")
 	all[3].Shard = -1
-	left, err := (&Progress{Shards: 3, Timeout: time.Minute}).Update(0, all)
+	left, err := (&Progress{Shards: 3, Timeout: time.Minute}).update(0, all)
 	require.NoError(t, err)
 	require.Equal(t, 383, left)
 }
@@ -64,7 +64,7 @@ func TestShrinkNeedsMemory(t *testing.T) {
 		all := states(t, parts...)
 		all[1].Memory.Limit = limit
 		all[3].Memory.Limit = 1
-		_, err := (&Progress{Shards: 3, Timeout: time.Minute}).Update(0, all)
+		_, err := (&Progress{Shards: 3, Timeout: time.Minute}).update(0, all)
 		if problem == "" {
 			require.NoError(t, err, limit)
 		} else {

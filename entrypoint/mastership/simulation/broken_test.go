@@ -130,6 +130,8 @@ var broken = []variant{
 	{"a server without keys keeps its position", "server/cluster.go", "flushed.Flushed = true", ""},
 	{"a master without slots holds no writes in a handover", "server/handover.go", " && d.Role != mastership.HandsOff", ""},
 	{"a replica keeps slots of its own", "cluster/plan.go", "node.Outdated.Or(self.Slots)", "node.Outdated"},
+	{"slots move on to a master that was replaced", "controller/othershards.go", "c.moving.move.LostTarget(n.report.Nodes)", "false"},
+	{"a master without the lease goes on moving slots", "controller/controller.go", "if c.desired.MinReplicas == mastership.Fenced {", "if false {"},
 	{"an old address is believed", "cluster/plan.go", "if n.Age > maxReportAge || n.ID", "if n.ID"},
 	{"slots that have an owner are free", "cluster/plan.go", "slot.All().Without(served)", "slot.All()"},
 	{"a server replicates before its pod allows it", "server/cluster.go", "{\"CONFIG\", \"SET\", \"masteruser\", acl.Nobody},", ""},
@@ -155,6 +157,8 @@ var directed = map[string]string{
 	"a pod that has to stop is elected without those that have another key": "it has to restart with the new key, and be told to stop before the others have that",
 	"a replaced pod stays a replica":                                        "its master has to be cut off from all others within a second",
 	"a replica keeps slots of its own":                                      "the cluster has to make it a replica between a poll and the next command",
+	"slots move on to a master that was replaced":                           "keys that have just moved are excused anyway",
+	"a master without the lease goes on moving slots":                       "it has to reach the target's server, but not the pods that vote for it",
 	"a pod that was replaced stays":                                         "the others ignore it, and nothing is promised to its own clients",
 	"a pod is let go before all have answered":                              "a new master lets no pod go for 0.3 s, and by then the others have almost always answered",
 }

@@ -160,8 +160,7 @@ func (r *shards) checkExit(p *pod) {
 // hook is the job that runs before an upgrade removes shards. It decides with the package that ships.
 type hook struct {
 	shrink.Progress
-	order cluster.Order // the first one only reads
-	next  time.Duration
+	next time.Duration
 }
 
 func (r *shards) runHook(w *world) {
@@ -169,12 +168,9 @@ func (r *shards) runHook(w *world) {
 	if w.now < h.next {
 		return
 	}
-	states := r.send(w, h.order)
-	_, err := h.Update(w.now, states)
-	h.order, h.next = cluster.Order{Shards: h.Shards, For: 20 * second}, w.now+second
-	switch {
-	case h.Done(states):
-		r.send(w, h.order)
+	h.next = w.now + shrink.Interval
+	switch done, err := h.Step(w.now, func(order cluster.Order) []cluster.ShrinkStatus { return r.send(w, order) }); {
+	case done:
 		r.hook = nil
 		r.list(w, h.Shards)
 	case err != nil:
