@@ -18,23 +18,25 @@ import (
 type users struct {
 	list     []acl.User
 	problems []string
+	hashes   []string // of the default user's passwords, from before list was made
 }
 
 // ReloadUsers reads the settings of the users again. If that fails, the users stay.
 func (s *Server) ReloadUsers() {
+	hashes := s.settings.Password.Hashes()
 	list, problems, err := acl.List(s.settings, s.secret)
 	if err != nil {
 		s.log.Warn("can't read the users: keeping the old ones", "error", err)
 		return
 	}
 	same := func(a, b acl.User) bool { return a.Name == b.Name && slices.Equal(a.Rules, b.Rules) }
-	if before := s.users.Load(); before != nil && slices.EqualFunc(before.list, list, same) && slices.Equal(before.problems, problems) {
+	if before := s.users.Load(); before != nil && slices.EqualFunc(before.list, list, same) && slices.Equal(before.problems, problems) && slices.Equal(before.hashes, hashes) {
 		return
 	}
 	for _, problem := range problems {
 		s.log.Warn("can't configure a user", "problem", problem)
 	}
-	s.users.Store(&users{list, problems})
+	s.users.Store(&users{list, problems, hashes})
 	s.Wake()
 }
 
@@ -79,6 +81,9 @@ func (s *Server) firstUsers() []acl.User {
 
 // applyUsers changes the server's users. A user whose rules the server refuses stays as it is.
 func (w *watcher) applyUsers() {
+	if !slices.Equal(w.users.Load().hashes, w.settings.Password.Hashes()) {
+		w.ReloadUsers() // a new pod has just learned the old password, and may be promoted next
+	}
 	want := w.users.Load()
 	if want == w.appliedUsers {
 		return

@@ -3,13 +3,16 @@
 package server
 
 import (
+	"fmt"
 	"log/slog"
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/helm-valkey/helm-valkey/entrypoint/engine/enginetest"
 	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
 )
 
@@ -33,4 +36,17 @@ func TestGuests(t *testing.T) {
 			require.Equal(t, tt.want, s.Guests())
 		})
 	}
+}
+
+// A new pod hears of the old password with the first heartbeat, and may be master a moment later. It can't wait for the worker
+// that reloads the users.
+func TestAppliesALearnedPasswordAtTheNextPoll(t *testing.T) {
+	w := watchReal(t, enginetest.DefaultEngine(t))
+	w.settings.Password = settings.NewPassword(settings.Fixed("new"))
+	w.ReloadUsers()
+	w.settings.Password.Learn(settings.Validities{settings.Hash("old"): {Until: time.Now().Add(time.Hour)}})
+	w.poll()
+	rules, err := w.do("ACL", "LIST")
+	require.NoError(t, err)
+	require.Contains(t, fmt.Sprint(rules.Array), settings.Hash("old"))
 }

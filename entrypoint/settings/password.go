@@ -18,7 +18,7 @@ type Password struct {
 	known   Validities
 	changed time.Time     // when known or this pod's file last changed
 	readAt  time.Time     // when this pod first read its password
-	learned chan struct{} // closed when this pod learns something new from another one
+	learned chan struct{} // see Learned
 }
 
 // Validities are passwords by their hashes.
@@ -44,7 +44,7 @@ const (
 // NewPassword returns the Password in a Secret.
 func NewPassword(s *Secret) *Password {
 	now := time.Now()
-	return &Password{Secret: s, changed: now, readAt: now, known: Validities{Hash(s.Latest()): {Read: now}}, learned: make(chan struct{})}
+	return &Password{Secret: s, changed: now, readAt: now, known: Validities{Hash(s.Latest()): {Read: now}}, learned: make(chan struct{}, 1)}
 }
 
 // Values returns the passwords that this pod has read, the latest first.
@@ -130,13 +130,11 @@ func (k Validities) trim() {
 	}
 }
 
-// Learned returns a channel that is closed when this pod learns something from another one.
+// Learned returns a channel for one reader, which gets a value when this pod has learned something from another one.
 func (p *Password) Learned() <-chan struct{} {
 	if p == nil {
 		return nil
 	}
-	p.mu.Lock()
-	defer p.mu.Unlock()
 	return p.learned
 }
 
@@ -163,8 +161,10 @@ func (p *Password) Learn(other Validities) {
 	p.known.trim()
 	if changed {
 		p.changed = time.Now()
-		close(p.learned)
-		p.learned = make(chan struct{})
+		select {
+		case p.learned <- struct{}{}:
+		default:
+		}
 	}
 }
 
