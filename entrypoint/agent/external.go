@@ -15,7 +15,7 @@ import (
 
 // watchExternal surveys the external master for as long as the release follows it.
 func (a *Agent) watchExternal(ctx context.Context) {
-	if a.settings.External.Address == "" || !a.snapshot().Copies {
+	if a.settings.External.Address == "" || !a.settings.IsHome() || !a.snapshot().Copies {
 		return
 	}
 	ctx, a.cancelSurveys = context.WithCancel(ctx)
@@ -63,7 +63,7 @@ func (a *Agent) cutOver(o migrate.Order) error {
 	c := migrate.Cutover{
 		Login:   a.server.Login(),
 		Release: a.release, Persistence: s.Data.Persistence, Replicas: !s.Standalone(), Log: a.log,
-		Writable: a.checkDisk, Commit: a.commit,
+		Room: a.snapshot().Room, Spoiled: a.snapshot().Observed.Spoiled, Writable: a.checkDisk, Commit: a.commit,
 	}
 	if s.External.Address != "" {
 		c.Source = migrate.At(a.settings)

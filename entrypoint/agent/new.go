@@ -29,6 +29,7 @@ func New(s settings.Settings, binary string, release engine.Release, children *p
 	}
 	a.discovery = peer.NewDiscovery(a.directory, log, func(found peer.Survey) { a.report(found) })
 	start := controller.Start{ID: rand.Uint64() | 1, Epoch: time.Now().Unix() - int64(clock.Now()/time.Second)}
+	start.MemoryLimit = server.MemoryLimit(server.ControlGroup)
 	if err := loadCreated(s.Server.RunDir, &start.Created); err != nil {
 		log.Warn("can't record when this pod was created", "error", err)
 	}

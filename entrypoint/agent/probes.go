@@ -73,7 +73,7 @@ func (a *Agent) ready(s *controller.Snapshot) error {
 		return errors.New("the server has not started yet")
 	case observed.Loading():
 		return errors.New("loading")
-	case a.settings.Sharded() && !observed.Joined:
+	case a.settings.Sharded() && !observed.Joined && !s.AwaitsPromotion:
 		return errors.New("the server has not joined the others yet")
 	case clock.Now()-observed.Answered > freshFor:
 		return fmt.Errorf("the server last answered %s ago", (clock.Now() - observed.Answered).Round(time.Second))

@@ -95,6 +95,7 @@ func (s *shards) vote(shard string) *vote {
 func (s *shards) addWitness(a *Agent, shard peer.Shard) {
 	set := a.settings
 	set.Role, set.Shard, set.Home = settings.Sentinel, shard.Name, shard.Hosts[0]
+	set.External = settings.External{}
 	witness := NewWitness(set, a.log.With("shard", shard.Name))
 	witness.sender = a.sender
 	ctx, withdraw := context.WithCancel(s.voting)

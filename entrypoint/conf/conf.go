@@ -142,6 +142,9 @@ func owned(c *config, s settings.Settings, start Start) {
 	}
 }
 
+// NodeTimeout is after how many milliseconds the servers of a cluster take a silent one for failed.
+const NodeTimeout = 5000
+
 // shard makes the server a node of a cluster. The cluster never elects a master: the pods of a shard do.
 func shard(c *config, s settings.Settings) {
 	c.set("cluster-enabled", "yes")
@@ -155,12 +158,13 @@ func shard(c *config, s settings.Settings) {
 	if s.TLS.Only() {
 		c.set("tls-cluster", "yes")
 	}
-	c.set("cluster-node-timeout", "5000")
+	c.set("cluster-node-timeout", strconv.Itoa(NodeTimeout))
 	c.set("cluster-replica-no-failover", "yes")
 	c.set("cluster-allow-replica-migration", "no")
 	c.set("cluster-require-full-coverage", "no")
 	// Whatever role the cluster gives it, the server neither replicates nor accepts writes before its pod allows it.
 	c.set("masteruser", acl.Nobody)
+	c.set("masterauth", acl.Nobody)
 	c.set("min-replicas-to-write", strconv.Itoa(mastership.Fenced))
 }
 

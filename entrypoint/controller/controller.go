@@ -89,6 +89,8 @@ type Start struct {
 	Created int64
 	Backup  backup.Record // the last one
 	Chosen  backup.Chosen // the backup that is being restored
+
+	MemoryLimit int64 // of the container; 0: there is none
 }
 
 // Server is this pod's server. No method waits for it: an Observed shows the result.
@@ -138,7 +140,7 @@ func New(o Options, start Start, now time.Duration) *Controller {
 	c.otherShards = map[string]*shardState{}
 	c.desired.Frozen = true // no writes before the machine has decided
 	c.restore.chosen = start.Chosen
-	c.external.address = externalMaster(o.Settings, start.Record.Members)
+	c.external = external{address: externalMaster(o.Settings, start.Record.Members), memoryLimit: start.MemoryLimit}
 	c.machine = mastership.New(c.config(start), start.Record, now)
 	c.status = c.machine.Status()
 	c.publish()
@@ -397,6 +399,7 @@ func (c *Controller) setDesired(want mastership.Want) {
 	d.OthersHoldData, d.Plaintext = c.othersHoldData(), c.needsPlaintext()
 	d.CanBeCopied = c.diskFailed() && c.anyPeerAnswers()
 	d.ClusterMaster, d.InOtherShard = c.clusterMaster()
+	d.Isolated = c.isolated()
 	if c.Settings.HasSentinels() {
 		d.Pods = c.registry.names()
 	}

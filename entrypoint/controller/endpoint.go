@@ -130,7 +130,7 @@ func (c *Controller) setRoute(p *route, shard string, target mastership.Target, 
 // target returns the address of a master's server; zero before the server accepts writes.
 func (c *Controller) target(t mastership.Target) endpoint.Target {
 	role, text := RoleMaster, ""
-	if t.Source != "" {
+	if t.Source != "" && !c.Settings.Sharded() { // in a cluster, a replica would send clients to the external master
 		role, text = RoleReplica, readOnly(t.Source)
 	}
 	if t.Pod == c.Settings.PodName {

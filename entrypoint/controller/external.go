@@ -5,8 +5,12 @@ package controller
 import (
 	"cmp"
 	"fmt"
+	"net"
+	"slices"
 	"time"
 
+	"github.com/helm-valkey/helm-valkey/entrypoint/cluster"
+	"github.com/helm-valkey/helm-valkey/entrypoint/cluster/slot"
 	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
 	"github.com/helm-valkey/helm-valkey/entrypoint/migrate"
 	"github.com/helm-valkey/helm-valkey/entrypoint/server"
@@ -16,6 +20,8 @@ import (
 // external is what a pod knows about the external master that it follows.
 type external struct {
 	address       string         // "" in all other pods
+	resolved      string         // "ip:port" at which it last answered
+	memoryLimit   int64          // of this container; 0: there is none
 	follows       bool           // the release may follow it
 	obstacle      string         // why it may not
 	survey        migrate.Survey // the last one
@@ -25,7 +31,7 @@ type external struct {
 // externalMaster returns the external master that this pod has to follow; "" if the release has a master of its own, or
 // another pod follows it.
 func externalMaster(s settings.Settings, m mastership.Members) string {
-	if m.Own || !s.Standalone() && s.PodName != s.HomePod() {
+	if m.Own || !s.IsHome() {
 		return ""
 	}
 	return cmp.Or(s.External.Address, m.Source)
@@ -35,7 +41,10 @@ func externalMaster(s settings.Settings, m mastership.Members) string {
 func copies(m mastership.Members) bool { return m.Source != "" && !m.Own }
 
 func (c *Controller) surveyed(s migrate.Survey) {
-	c.external.survey = s
+	if c.external.survey = s; s.Err == nil {
+		_, port, _ := net.SplitHostPort(c.external.address)
+		c.external.resolved = net.JoinHostPort(s.State.IP, port)
+	}
 	c.step(mastership.Tick{})
 }
 
@@ -72,17 +81,72 @@ func (c *Controller) externalObstacle() string {
 		})
 	}
 	obstacle := in.Obstacle()
+	if obstacle == "" && in.Copied != in.Source {
+		obstacle = c.shardsObstacle()
+	}
 	switch {
 	case obstacle != "", c.Settings.External.Address == "":
 	case e.survey.At == 0:
 		return "asking " + e.address
 	case e.survey.Err == nil:
 		// Each attempt would cost the external master a snapshot.
-		if problem := e.survey.State.Problem(c.Release); problem != "" {
+		if problem := cmp.Or(e.survey.State.Problem(c.Release), e.survey.State.Misfit(c.room())); problem != "" {
 			return e.address + " can't be followed: " + problem
 		}
 	}
 	return obstacle
+}
+
+// shardsObstacle returns why the first shard may not follow the external master for the sake of the other shards. It will take
+// all slots, so these must have none. They have some if the first shard has lost its volumes after the promotion.
+func (c *Controller) shardsObstacle() string {
+	if c.Settings.Sharded() && len(c.expectedPods) == 0 {
+		return "looking for the other shards"
+	}
+	for _, shard := range cluster.Shards(c.expectedPods) {
+		switch other := c.otherShards[shard]; {
+		case shard == c.Settings.Shard:
+		case other == nil || len(other.report.Nodes) == 0:
+			return shard + " does not answer, and may hold data"
+		case slices.ContainsFunc(other.report.Nodes, func(n cluster.Node) bool { return n.Slots.Or(n.Owned) != slot.Set{} }):
+			return fmt.Sprintf("%s holds data of its own, which following %s would replace: take externalMaster out of the values", shard, c.external.address)
+		}
+	}
+	return ""
+}
+
+// room returns what this pod can copy from the external master.
+func (c *Controller) room() migrate.Room {
+	if !c.Settings.Sharded() {
+		return migrate.Room{}
+	}
+	room := migrate.Room{Databases: max(1, c.observed.Databases)}
+	if limit := cmp.Or(c.observed.Info.Int("maxmemory"), c.external.memoryLimit); limit > 0 {
+		room.Memory = max(1, limit-c.observed.Info.Int("used_memory_startup"))
+	}
+	return room
+}
+
+// isolated reports whether this pod's server must not meet the others of the cluster. That is so in the first shard until its
+// master has replaced the external one. In a cluster, the replica of a replica would follow the external master itself.
+func (c *Controller) isolated() bool {
+	if c.Settings.Role != settings.Shard {
+		return false
+	}
+	if m := c.machine.Record().Members; !m.Own && cmp.Or(c.Settings.External.Address, m.Source) != "" {
+		return true
+	}
+	return c.view.FollowsPlaceholder() && !slices.ContainsFunc(c.shardNodes(), func(n cluster.Node) bool { return n.Master })
+}
+
+// awaitsPromotion reports whether another shard follows an external master. This shard gets no slots until that ends.
+func (c *Controller) awaitsPromotion() bool {
+	for _, other := range c.otherShards {
+		if other.report.Isolated {
+			return true
+		}
+	}
+	return false
 }
 
 // externalAddress returns the address of the external master that the server has to replicate from. It is "" if another
@@ -90,16 +154,20 @@ func (c *Controller) externalObstacle() string {
 // the server's data.
 func (c *Controller) externalAddress() string {
 	e, observed := &c.external, c.observed.Status
+	address := e.address
+	if c.Settings.Sharded() {
+		address = e.resolved // the nodes of a cluster have no names
+	}
 	switch {
-	case c.Settings.External.Address == "", !e.survey.Proven:
+	case c.Settings.External.Address == "", !e.survey.Proven, e.survey.State.Misfit(c.room()) != "":
 		return ""
 	case observed.Linked(), observed.Syncing(), !c.observed.hasData:
-		return e.address
+		return address
 	case e.survey.Lost(), e.linkDownSince == 0, e.survey.Good <= e.linkDownSince: // 0: the link has just gone
 		return ""
 	default:
 		// It may be silent for a while, because it makes a snapshot for this replica.
-		return e.address
+		return address
 	}
 }
 
@@ -129,12 +197,16 @@ func (c *Controller) explainExternal(s *mastership.Status) {
 		s.Reason = elsewhere
 	case !s.Copies && outside != "" && outside != s.Source && s.Leader != "" && s.Reason == "":
 		s.Reason = outside + " is not followed: this release has data of its own, and accepts writes"
+	case s.Reason == "" && c.awaitsPromotion():
+		s.Reason = "this shard gets its keys when the release is promoted"
 	case s.State == mastership.StateWaiting && c.restore.reason != "":
 		s.Reason = c.restore.reason
 	case !s.Copies, e.address == "":
 	case !e.follows:
 		s.Reason = cmp.Or(e.obstacle, s.Reason)
 	case s.State != mastership.StateFollowing:
+	case o.Spoiled:
+		s.Reason = migrate.ErrSpoiled.Error()
 	case outside == "":
 		s.Reason = fmt.Sprintf("this release was not promoted, and its values do not name %s any more, which it followed: set externalMaster again, or promote it without that server (helm valkey promote --source-is-gone)", e.address)
 	case o.Syncing():
@@ -145,7 +217,7 @@ func (c *Controller) explainExternal(s *mastership.Status) {
 		s.Reason = e.address + " holds nothing any more, and is not followed: promote this release without it (helm valkey promote --source-is-gone), or install another release to follow it all the same"
 	default:
 		s.Reason = "no link to " + e.address
-		if problem := e.survey.Problem(c.Release); problem != "" {
+		if problem := cmp.Or(e.survey.Problem(c.Release), e.survey.State.Misfit(c.room())); problem != "" {
 			s.Reason += ": " + problem
 		}
 	}

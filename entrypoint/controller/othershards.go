@@ -44,6 +44,8 @@ type ShardReport struct {
 	Left   time.Duration   `json:"left,omitempty"` // of its lease
 	Acks   int             `json:"acks,omitempty"` // how many replicas confirm a write
 	Nodes  []cluster.Node  `json:"nodes"`          // the shard's servers
+	// Isolated is true while the shard follows an external master. It reports no servers then.
+	Isolated bool `json:"isolated,omitempty"`
 	// Restores is the backup that the shard is restored from, undecided, or "".
 	Restores string        `json:"restores,omitempty"`
 	Waited   time.Duration `json:"waited"` // how long the query waited for this answer
@@ -93,7 +95,10 @@ func (c *Controller) answerQueries() {
 			continue
 		}
 		answer := latest
-		answer.Nodes, answer.Restores, answer.Waited = c.shardNodes(), c.restoredBackup(), now-q.at
+		answer.Isolated, answer.Restores, answer.Waited = c.isolated(), c.restoredBackup(), now-q.at
+		if !answer.Isolated {
+			answer.Nodes = c.shardNodes()
+		}
 		q.Answer <- Envelope{Report: &answer}
 	}
 	c.queries = waiting
@@ -145,7 +150,7 @@ func (c *Controller) serverNode() *cluster.Node {
 
 // formCluster runs the commands that make one cluster of all shards' servers.
 func (c *Controller) formCluster() {
-	if len(c.expectedPods) == 0 || c.observed.CommandsID != c.desired.CommandsID {
+	if len(c.expectedPods) == 0 || c.observed.CommandsID != c.desired.CommandsID || c.isolated() {
 		return
 	}
 	if commands := cluster.Plan(c.Settings.PodName, c.expectedPods, c.nodes(), c.view); len(commands) > 0 {

@@ -86,12 +86,7 @@ func (c *Controller) otherShardsStay() bool {
 // memory returns how much memory the server's keys need, and its limit. A server that evicts keys has no
 // limit here.
 func memory(i info.Info, container int64) cluster.Memory {
-	m := cluster.Memory{Used: i.Int("used_memory"), Limit: i.Int("maxmemory")}
-	m.Keys = m.Used
-	for _, other := range []string{"used_memory_startup", "mem_clients_normal", "mem_clients_slaves", "mem_replication_backlog"} {
-		m.Keys -= i.Int(other)
-	}
-	m.Keys = max(m.Keys, 0)
+	m := cluster.Memory{Used: i.Int("used_memory"), Keys: i.KeysMemory(), Limit: i.Int("maxmemory")}
 	switch {
 	case m.Limit == 0:
 		m.Limit = container

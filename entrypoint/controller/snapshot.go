@@ -41,11 +41,14 @@ type Snapshot struct {
 	Counters      Counters
 	Behind        Behind
 	Survey        migrate.Survey // of the external master
-	Slots         *metrics.Slots // nil unless the release has shards
-	Serves        slot.Set
-	SlotsMoved    time.Duration // see cluster.View
-	Elsewhere     bool          // the pod waits because the release has its data elsewhere
-	Backups       backup.Record
+	Room          migrate.Room   // for its data
+	// AwaitsPromotion is true while another shard follows an external master.
+	AwaitsPromotion bool
+	Slots           *metrics.Slots // nil unless the release has shards
+	Serves          slot.Set
+	SlotsMoved      time.Duration // see cluster.View
+	Elsewhere       bool          // the pod waits because the release has its data elsewhere
+	Backups         backup.Record
 }
 
 // Lag returns how many bytes the server is behind the external master.
@@ -95,6 +98,10 @@ func (c *Controller) publish() {
 		Survey: c.external.survey, Elsewhere: c.waitsForData(),
 	}
 	if c.Settings.Sharded() {
+		s.AwaitsPromotion = c.awaitsPromotion()
+		if status.Copies {
+			s.Room = c.room()
+		}
 		s.Serves, s.SlotsMoved = c.view.Self().Slots, c.view.Moved
 		s.Slots = &metrics.Slots{Served: s.Serves.Len(), Covered: c.node.Owned.Len(), Moving: c.moving.cancel != nil}
 	}

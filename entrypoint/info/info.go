@@ -74,6 +74,18 @@ func (i Info) Keys() int64 {
 	return keys
 }
 
+// KeysMemory returns how many bytes the server needs for its keys.
+func (i Info) KeysMemory() int64 {
+	used := i.Int("used_memory")
+	for _, other := range []string{"used_memory_startup", "mem_clients_normal", "mem_clients_slaves", "mem_replication_backlog"} {
+		used -= i.Int(other)
+	}
+	return max(used, 0)
+}
+
+// Diverges reports whether a replica has failed to run a command of its master.
+func (i Info) Diverges() bool { return i.Int("unexpected_error_replies") > 0 }
+
 // HasData reports whether the server has any data: keys or functions.
 func (i Info) HasData() bool { return i.Keys() > 0 || i.Int("number_of_functions") > 0 }
 

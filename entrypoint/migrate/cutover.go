@@ -3,6 +3,7 @@
 package migrate
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -36,6 +37,8 @@ type Cutover struct {
 	Release     engine.Release // of this pod's server
 	Persistence string         // as in the settings
 	Replicas    bool           // the release has other pods
+	Room        Room
+	Spoiled     bool // an earlier process of this pod's server has found that its copy is wrong
 	Log         *slog.Logger
 	// Writable returns an error if the promotion can't be saved to disk.
 	Writable func(ctx context.Context) error
@@ -50,6 +53,10 @@ type Cutover struct {
 // ErrCommitted means that the release is promoted, or will be, in spite of a later error.
 var ErrCommitted = errors.New("the release is promoted once that is over, and does not follow again")
 
+// ErrSpoiled means that the first shard has failed to run a command of the external master.
+var ErrSpoiled = errors.New("the copy is wrong, most likely because a client of the old server has selected a database that the shards don't have: " +
+	"the server's log names the command. Stop that client, uninstall this release, delete its volumes, and install it again")
+
 // Run runs the cutover. After an error other than ErrCommitted, the release still follows the external master, and that
 // accepts writes again.
 func (c *Cutover) Run(ctx context.Context, o Order) error {
@@ -61,6 +68,9 @@ func (c *Cutover) Run(ctx context.Context, o Order) error {
 		defer c.Source.Close()
 	} else if o.Fence != FenceGone {
 		return errors.New("no value names the server that the data comes from: set externalMaster again, or promote with --source-is-gone")
+	}
+	if c.Spoiled && o.Fence != FenceGone {
+		return ErrSpoiled
 	}
 	if err := c.Writable(ctx); err != nil {
 		return err
@@ -154,7 +164,7 @@ func (c *Cutover) awaitSync(ctx context.Context) (SourceStatus, error) {
 
 // checkSync returns an error if this pod's server can't replace the external master yet.
 func (c *Cutover) checkSync(ctx context.Context, outside SourceStatus) error {
-	if problem := outside.Problem(c.Release); problem != "" {
+	if problem := cmp.Or(outside.Problem(c.Release), outside.Misfit(c.Room)); problem != "" {
 		return errors.New(problem)
 	}
 	i, err := c.info(ctx)
@@ -236,6 +246,8 @@ func (c *Cutover) awaitOffset(ctx context.Context, outside SourceStatus) error {
 			return errRestarted
 		case i["master_replid"] != outside.Replid:
 			return errors.New("the replication history there differs from that of the data here")
+		case c.Room != Room{} && i.Diverges():
+			return ErrSpoiled
 		case i["role"] == "slave" && missing <= 0:
 			return nil
 		case ctx.Err() != nil:

@@ -187,6 +187,12 @@ func (s stream) Read(p []byte) (int, error) {
 // Close ends the connection.
 func (c *Conn) Close() error { return c.net.Close() }
 
+// RemoteIP returns the address of the server, without the port.
+func (c *Conn) RemoteIP() string {
+	ip, _, _ := net.SplitHostPort(c.net.RemoteAddr().String())
+	return ip
+}
+
 // Append appends a command to b as the array of bulk strings that servers take.
 func Append(b []byte, args ...string) []byte {
 	b = append(b, '*')

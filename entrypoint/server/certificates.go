@@ -12,12 +12,12 @@ import (
 )
 
 // encryptReplication sets whether the server connects to its next master with TLS.
-func (w *watcher) encryptReplication(address string) bool {
+func (w *watcher) encryptReplication(encrypt bool) bool {
 	if w.settings.TLS.Certs == nil {
 		return true
 	}
 	encrypted := "no"
-	if w.settings.TLSTo(address) != nil {
+	if encrypt {
 		encrypted = "yes"
 	}
 	return w.command("CONFIG", "SET", "tls-replication", encrypted)

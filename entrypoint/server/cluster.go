@@ -16,6 +16,7 @@ import (
 	"github.com/helm-valkey/helm-valkey/entrypoint/cluster"
 	"github.com/helm-valkey/helm-valkey/entrypoint/conf"
 	"github.com/helm-valkey/helm-valkey/entrypoint/data"
+	"github.com/helm-valkey/helm-valkey/entrypoint/engine"
 	"github.com/helm-valkey/helm-valkey/entrypoint/info"
 	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
 )
@@ -76,8 +77,12 @@ func (w *watcher) followInCluster(source string) bool {
 		*g = gate{source: g.source}
 		return true
 	}
+	d := w.desired.Load()
+	if d.Isolated && !w.followPlaceholder(source) {
+		return false
+	}
 	if g.source != source {
-		node := w.desired.Load().MasterNode
+		node := d.MasterNode
 		view, err := cluster.ParseView(w.status.Nodes)
 		if err != nil || view.Vacant(node) && w.status.Info.Keys() > 0 && !w.dropKeys() {
 			return false
@@ -88,7 +93,8 @@ func (w *watcher) followInCluster(source string) bool {
 		}
 	}
 	w.log.Info("following", "address", source)
-	g.replicates = w.command("CONFIG", "SET", "masteruser", acl.Replication)
+	g.replicates = true
+	g.replicates = w.setMasterLogin(d.Role == mastership.External)
 	return g.replicates && w.acceptReplicas()
 }
 
@@ -118,7 +124,7 @@ func (w *watcher) promoteInCluster() bool {
 		}
 	}
 	// If the cluster makes it a replica again, it must not lose its data by that.
-	g.replicates = g.replicates && !w.command("CONFIG", "SET", "masteruser", acl.Nobody)
+	g.replicates = g.replicates && !w.command(loginAs(acl.Nobody, acl.Nobody)...)
 	return w.acceptReplicas()
 }
 
@@ -154,7 +160,7 @@ func (w *watcher) detachCommands() [][]string {
 		return [][]string{replicaOf(conf.Detached)}
 	}
 	return [][]string{
-		{"CONFIG", "SET", "masteruser", acl.Nobody},
+		loginAs(acl.Nobody, acl.Nobody),
 		{"ACL", "SETUSER", acl.Replication, "off"},
 		{"CLIENT", "KILL", "TYPE", "master"},
 		{"CLIENT", "KILL", "TYPE", "replica"},
@@ -170,8 +176,8 @@ func (w *watcher) rulesOf(u acl.User) []string {
 }
 
 // prepareNodes creates or repairs the file with the nodes of the cluster. Some releases of Valkey 8 write an outdated
-// shard for a replica, and then refuse to start.
-func prepareNodes(dir, pod string) error {
+// shard for a replica, and then refuse to start. With a placeholder, the server keeps only its own id.
+func prepareNodes(dir, pod string, master cluster.Placeholder, release engine.Release) error {
 	path := filepath.Join(dir, conf.NodesFile)
 	content, err := os.ReadFile(path)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -180,6 +186,13 @@ func prepareNodes(dir, pod string) error {
 	nodes := withMastersShards(string(content))
 	if len(content) == 0 {
 		nodes = cluster.FirstNodes(pod)
+	}
+	if master.Address != "" {
+		view, err := cluster.ParseView(strings.Split(nodes, "vars ")[0])
+		if err != nil {
+			return err
+		}
+		nodes = master.Nodes(pod, view.Self().ID, release.Since(7, 2))
 	}
 	if nodes == string(content) {
 		return nil

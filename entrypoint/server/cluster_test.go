@@ -13,6 +13,7 @@ import (
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/acl"
 	"github.com/helm-valkey/helm-valkey/entrypoint/conf"
+	"github.com/helm-valkey/helm-valkey/entrypoint/engine"
 	"github.com/helm-valkey/helm-valkey/entrypoint/engine/enginetest"
 	"github.com/helm-valkey/helm-valkey/entrypoint/info"
 	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
@@ -21,11 +22,11 @@ import (
 
 func TestFirstNodes(t *testing.T) {
 	dir := t.TempDir()
-	require.NoError(t, prepareNodes(dir, "a-shard-17-0"))
+	require.NoError(t, prepareNodes(dir, "a-shard-17-0", cluster.Placeholder{}, engine.Release{}))
 	first, err := os.ReadFile(filepath.Join(dir, conf.NodesFile))
 	require.NoError(t, err)
 	require.Regexp(t, "^0011[0-9a-f]{36} :0@0 myself,master ", string(first))
-	require.NoError(t, prepareNodes(dir, "a-shard-17-0"))
+	require.NoError(t, prepareNodes(dir, "a-shard-17-0", cluster.Placeholder{}, engine.Release{}))
 	again, err := os.ReadFile(filepath.Join(dir, conf.NodesFile))
 	require.NoError(t, err)
 	require.Equal(t, first, again, "the id stays")
@@ -42,7 +43,7 @@ func TestNodesAreRepaired(t *testing.T) {
 	)
 	path := filepath.Join(dir, conf.NodesFile)
 	require.NoError(t, os.WriteFile(path, []byte(master+replica+old+vars), 0o600))
-	require.NoError(t, prepareNodes(dir, "a-shard-0-0"))
+	require.NoError(t, prepareNodes(dir, "a-shard-0-0", cluster.Placeholder{}, engine.Release{}))
 	repaired, err := os.ReadFile(path)
 	require.NoError(t, err)
 	require.Equal(t, master+"bb 10.0.0.2:6379@16379,,shard-id=11,tls-port=0 myself,slave aa 0 0 1 connected\n"+old+vars, string(repaired))

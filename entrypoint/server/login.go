@@ -40,25 +40,42 @@ func (w *watcher) countOldLogins() {
 
 // renewPassword makes the server log in to its master with the password of the latest key.
 func (w *watcher) renewPassword() {
-	if password := w.settings.PasswordOf(acl.Replication); password != w.masterPassword && (w.externalLogin || w.command("CONFIG", "SET", "masterauth", password)) {
+	if password := w.settings.PasswordOf(acl.Replication); password != w.masterPassword && (w.externalLogin || w.gateClosed() || w.command("CONFIG", "SET", "masterauth", password)) {
 		w.masterPassword = password
 	}
 }
+
+// gateClosed reports whether the server is in a cluster, and must not replicate.
+func (w *watcher) gateClosed() bool { return w.settings.Sharded() && !w.gate.replicates }
 
 // setMasterLogin sets how the server logs in to its master: to an external one as in the settings, otherwise as the user
 // for replication.
 func (w *watcher) setMasterLogin(external bool) bool {
 	username, password := acl.Replication, w.masterPassword
-	if w.settings.Sharded() && !w.gate.replicates {
-		username = acl.Nobody
-	}
-	if external {
+	switch {
+	case w.gateClosed():
+		username, password = acl.Nobody, acl.Nobody
+	case external:
 		username, password = w.settings.External.Username, w.settings.External.Password
 	}
-	if !w.command("CONFIG", "SET", "masteruser", username) || !w.command("CONFIG", "SET", "masterauth", password) {
+	if w.settings.Sharded() && external != w.externalLogin {
+		encrypted := w.settings.TLS.Only()
+		if external {
+			encrypted = w.settings.TLS.External != nil
+		}
+		if !w.encryptReplication(encrypted) {
+			return false
+		}
+	}
+	if !w.command(loginAs(username, password)...) {
 		return false
 	}
 	w.externalLogin = external
 	w.loginChanged.Store(false)
 	return true
+}
+
+// loginAs returns the command that sets the server's login to its master.
+func loginAs(username, password string) []string {
+	return []string{"CONFIG", "SET", "masteruser", username, "masterauth", password}
 }

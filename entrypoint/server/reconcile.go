@@ -25,6 +25,7 @@ type Desired struct {
 	MasterNode     string        // its id in the cluster of a sharded release
 	ClusterMaster  string        // the id of the server's present master in the cluster, as the agent knows it
 	InOtherShard   bool          // ClusterMaster belongs to another shard
+	Isolated       bool          // the server must not join the cluster yet: see isolated.go
 	MasterReady    bool          // the server at MasterAddress accepts replicas
 	MasterPosition data.Position // how far the data of that server reaches
 	OthersHoldData bool          // another pod holds data
@@ -67,6 +68,7 @@ func (w *watcher) reconcile() bool {
 	if !w.answersReads && (w.status.Master() || w.status.Linked()) {
 		w.answersReads = w.allowReads("yes")
 	}
+	w.reconcileIsolation(d.Isolated)
 	w.renewPassword()
 	w.applyConfiguration()
 	w.countOldLogins()
@@ -229,7 +231,7 @@ func (w *watcher) follow(source string) bool {
 		w.disconnectClients()
 		defer w.disconnectClients() // and those that have come back meanwhile
 	}
-	if source != conf.Detached && !w.encryptReplication(source) {
+	if source != conf.Detached && !w.encryptReplication(w.settings.TLSTo(source) != nil) {
 		return false
 	}
 	return w.command(replicaOf(source)...)

@@ -7,6 +7,7 @@
 //	watcher.go        reads the status of a process
 //	reconcile.go      gives it the commands that bring it to its desired state
 //	cluster.go        the same for a server of a sharded release
+//	isolated.go       lets such a server copy an external master
 //	disk.go           keeps its data on disk
 //	resync.go         delays full syncs that fail again and again
 //	output.go         remembers the warnings in the server's log
@@ -34,6 +35,7 @@ import (
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/acl"
 	"github.com/helm-valkey/helm-valkey/entrypoint/clock"
+	"github.com/helm-valkey/helm-valkey/entrypoint/cluster"
 	"github.com/helm-valkey/helm-valkey/entrypoint/conf"
 	"github.com/helm-valkey/helm-valkey/entrypoint/data"
 	"github.com/helm-valkey/helm-valkey/entrypoint/engine"
@@ -74,6 +76,7 @@ type Server struct {
 	applied appliedConfig
 	resync  resync
 	lasting Lasting
+	next    *cluster.Placeholder // the master of the next process; nil: as in its file
 }
 
 // requests are set by other goroutines, and carried out by the goroutine of Run.
@@ -224,8 +227,8 @@ func (s *Server) backOff(deaths int) bool {
 	}
 }
 
-// ReplacesData reports whether the process is killed to load a backup, or to drop one.
-func (s *Server) ReplacesData() bool { return s.restored.Load() || s.dropped.Load() }
+// ReplacesData reports whether the process is killed to load a backup, to drop one, or to copy an external master.
+func (s *Server) ReplacesData() bool { return s.restored.Load() || s.dropped.Load() || s.next != nil }
 
 // replaceData does that before the next process starts. It reports whether that process loads a backup.
 func (s *Server) replaceData() bool {
@@ -248,7 +251,10 @@ func (s *Server) runProcess() (code int, stopped bool) {
 	restored := s.replaceData()
 	w := s.newWatcher(s.dir.Start())
 	w.status.Restored = restored
-	p, err := s.start(w.status.Start)
+	if s.next != nil {
+		w.isolation.placeholder, s.next = *s.next, nil
+	}
+	p, err := s.start(w.status.Start, w.isolation.placeholder)
 	if err != nil {
 		s.log.Error("can't start the server", "error", err)
 		return 1, false
@@ -314,9 +320,9 @@ func (s *Server) Woken() bool {
 
 // start starts the server detached: it keeps its data, and accepts neither
 // writes nor replicas until its first commands.
-func (s *Server) start(start data.Start) (*process.Process, error) {
+func (s *Server) start(start data.Start, master cluster.Placeholder) (*process.Process, error) {
 	if s.settings.Sharded() {
-		if err := prepareNodes(s.settings.Data.Dir, s.settings.PodName); err != nil {
+		if err := prepareNodes(s.settings.Data.Dir, s.settings.PodName, master, s.release); err != nil {
 			return nil, err
 		}
 	}

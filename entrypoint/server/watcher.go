@@ -42,6 +42,7 @@ type watcher struct {
 	certs          *certs.Bundle // that the server has loaded
 	plainPort      int           // where it listens without TLS; 0: nowhere
 	gate           gate          // see cluster.go
+	isolation      isolation
 	answersReads   bool          // the server answers reads without a master, too
 	started        time.Duration // when the process started
 

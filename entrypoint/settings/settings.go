@@ -367,7 +367,7 @@ func (r *reader) checkExternal(s Settings) {
 	if err != nil || portErr != nil || host == "" || number < 1 || number > 65535 || strings.ContainsAny(host, " ,\"'\\\r\n\t") {
 		r.fail("EXTERNAL_MASTER", "is %q: use a host and a port, such as old-redis:6379", s.External.Address)
 	}
-	if s.Role == Master && !s.Data.Volume {
+	if (s.Role == Master || s.Role == Shard) && !s.Data.Volume {
 		r.fail("EXTERNAL_MASTER", "needs %sDATA_VOLUME: a pod that forgets that it was promoted would follow the old master again", prefix)
 	}
 }
@@ -419,6 +419,9 @@ func (s Settings) HomePod() string {
 	pod, _, _ := strings.Cut(s.Home, ".")
 	return pod
 }
+
+// IsHome reports whether this pod begins as master.
+func (s Settings) IsHome() bool { return s.Standalone() || s.PodName == s.HomePod() }
 
 // Standalone reports whether the release has only this server.
 func (s Settings) Standalone() bool { return s.Home == "" }

@@ -134,7 +134,7 @@ var broken = []variant{
 	{"a master without the lease goes on moving slots", "controller/controller.go", "if c.desired.MinReplicas == mastership.Fenced {", "if false {"},
 	{"an old address is believed", "cluster/plan.go", "if n.Age > maxReportAge || n.ID", "if n.ID"},
 	{"slots that have an owner are free", "cluster/plan.go", "slot.All().Without(served)", "slot.All()"},
-	{"a server replicates before its pod allows it", "server/cluster.go", "{\"CONFIG\", \"SET\", \"masteruser\", acl.Nobody},", ""},
+	{"a server replicates before its pod allows it", "server/cluster.go", "loginAs(acl.Nobody, acl.Nobody),", ""},
 }
 
 // directed are the mistakes that a test of their own package has to find, and why schedules do not.

@@ -29,6 +29,7 @@ type Outside struct {
 	dir     string
 	config  string
 	command *exec.Cmd
+	inside  func(work func() error) error // runs work in the server's network
 }
 
 // RunOutside starts a server outside, with its data on disk, and more lines of configuration.
@@ -45,7 +46,7 @@ func NewOutside(tb testing.TB, engine Engine, password, configuration string) *O
 	tb.Helper()
 	dir, err := os.MkdirTemp("", "hv-outside-")
 	require.NoError(tb, err)
-	o := &Outside{Engine: engine, Password: password, tb: tb, ip: freeAddress(tb), dir: dir, config: configuration}
+	o := &Outside{Engine: engine, Password: password, tb: tb, ip: freeAddress(tb), dir: dir, config: configuration, inside: func(work func() error) error { return work() }}
 	tb.Cleanup(func() {
 		o.Kill()
 		if tb.Failed() {
@@ -54,6 +55,16 @@ func NewOutside(tb testing.TB, engine Engine, password, configuration string) *O
 		}
 		os.RemoveAll(dir)
 	})
+	return o
+}
+
+// RunOutside starts a server that the pods of a release with a network of its own can reach, and has the release follow it.
+func (r *Release) RunOutside(engine Engine, password, configuration string) *Outside {
+	r.TB.Helper()
+	o := NewOutside(r.TB, engine, password, configuration)
+	o.ip, o.inside = "10.0.0.1", r.AsClient
+	o.Start()
+	r.Follow(o)
 	return o
 }
 
@@ -78,7 +89,7 @@ func (o *Outside) Start() {
 	o.command = exec.Command(o.Engine.Server(), path)
 	o.command.Stdout, o.command.Stderr = log, log
 	o.command.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL, Setpgid: true}
-	require.NoError(o.tb, o.command.Start())
+	require.NoError(o.tb, o.inside(o.command.Start))
 	Eventually(o.tb, Patience, "the server outside", func() error {
 		_, err := o.Try("PING")
 		return err
@@ -118,7 +129,11 @@ func (o *Outside) Forget() {
 func (o *Outside) Try(args ...string) (resp.Value, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), commandTimeout)
 	defer cancel()
-	conn, err := resp.Dial(ctx, resp.Options{Addr: o.Address(), Password: o.Password, Timeout: commandTimeout})
+	var conn *resp.Conn
+	err := o.inside(func() (err error) {
+		conn, err = resp.Dial(ctx, resp.Options{Addr: o.Address(), Password: o.Password, Timeout: commandTimeout})
+		return err
+	})
 	if err != nil {
 		return resp.Value{}, err
 	}
@@ -143,11 +158,17 @@ func (r *Release) Follow(o *Outside) {
 // FollowAddress is Follow for any server.
 func (r *Release) FollowAddress(address, password string) {
 	r.TB.Helper()
-	r.Master.Env["EXTERNAL_MASTER"] = address
-	delete(r.Master.Env, "EXTERNAL_PASSWORD_FILE")
-	if password != "" {
-		r.write("external-password", password+"\n")
-		r.Master.Env["EXTERNAL_PASSWORD_FILE"] = filepath.Join(r.dir, "external-password")
+	pods := []*Pod{r.Master}
+	if r.Options.Shards > 0 {
+		pods = r.Shard(0)
+	}
+	for _, p := range pods {
+		p.Env["EXTERNAL_MASTER"] = address
+		delete(p.Env, "EXTERNAL_PASSWORD_FILE")
+		if password != "" {
+			r.write("external-password", password+"\n")
+			p.Env["EXTERNAL_PASSWORD_FILE"] = filepath.Join(r.dir, "external-password")
+		}
 	}
 }
 
@@ -164,7 +185,10 @@ func (p *Pod) Exec(args ...string) (string, error) {
 	command.Env = p.environ()
 	var stdout, stderr bytes.Buffer
 	command.Stdout, command.Stderr = &stdout, &stderr
-	if err := command.Run(); err != nil {
+	if err := p.inside(command.Start); err != nil {
+		return "", err
+	}
+	if err := command.Wait(); err != nil {
 		return stdout.String(), errors.New(stderr.String())
 	}
 	return stdout.String(), nil
@@ -179,7 +203,11 @@ func (r *Release) WaitFollowing(o *Outside) {
 
 func (r *Release) following(o *Outside) error {
 	want := map[*Pod]string{r.Master: o.Address()}
-	for _, p := range r.Replicas {
+	replicas := r.Replicas
+	if r.Options.Shards > 0 {
+		replicas = r.Shard(0)[1:]
+	}
+	for _, p := range replicas {
 		want[p] = r.Master.Address()
 	}
 	value, err := o.Try("DBSIZE")
