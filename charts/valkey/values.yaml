@@ -580,7 +580,7 @@ externalAccess:
   domain: ""
 
 # Migration: take over the data of a server outside this release. The release copies that server
-# and serves reads. It accepts no writes until `helm valkey promote` moves them here. A release that
+# and, without shards, serves reads. It accepts no writes until `helm valkey promote`. A release that
 # has its own data never copies another server. Remove these values with the first upgrade after the
 # promotion: failover starts then, and you can enable Sentinel.
 externalMaster:

@@ -67,7 +67,7 @@ func (a *Agent) ready(s *controller.Snapshot) error {
 		return nil
 	case s.Leaving:
 		return errors.New("leaving: clients use the master's pod, which is leaving too")
-	case observed.Damaged:
+	case observed.Damaged, observed.Spoiled && s.Copies:
 		return errors.New(s.Reason)
 	case observed.Process == 0 || observed.Info == nil:
 		return errors.New("the server has not started yet")

@@ -17,6 +17,7 @@ import (
 
 // Start says how to start the server.
 type Start struct {
+	External   bool // a server in cluster mode connects to the external master at once
 	AppendOnly bool // load the append-only file
 	Users      []acl.User
 	Release    engine.Release // of the server
@@ -91,7 +92,8 @@ func owned(c *config, s settings.Settings, start Start) {
 		if field := s.TLS.ClientsUser; field != "" && start.Release.NamesUsers(field) {
 			c.set("tls-auth-clients-user", field)
 		}
-		c.set("tls-replication", yesNo(s.Sharded() && s.TLS.Only())) // otherwise it depends on the master
+		// Without shards, this is set again for each master.
+		c.set("tls-replication", yesNo(start.External && s.TLS.External != nil || !start.External && s.Sharded() && s.TLS.Only()))
 	}
 	c.set("protected-mode", "no")
 	c.set("unixsocket", s.ServerSocket())

@@ -104,6 +104,9 @@ func (c *Controller) publish() {
 		}
 		s.Serves, s.SlotsMoved = c.view.Self().Slots, c.view.Moved
 		s.Slots = &metrics.Slots{Served: s.Serves.Len(), Covered: c.node.Owned.Len(), Moving: c.moving.cancel != nil}
+		if s.AwaitsPromotion || c.desired.Isolated {
+			s.Slots = nil // none is missing: the external master has them
+		}
 	}
 	if master := c.registry.pods[status.Leader]; master != nil {
 		s.MasterLeaves = master.Leaving

@@ -175,32 +175,39 @@ func (w *watcher) rulesOf(u acl.User) []string {
 	return append(slices.Clone(u.Rules), "off")
 }
 
-// prepareNodes creates or repairs the file with the nodes of the cluster. Some releases of Valkey 8 write an outdated
-// shard for a replica, and then refuse to start. With a placeholder, the server keeps only its own id.
-func prepareNodes(dir, pod string, master cluster.Placeholder, release engine.Release) error {
+// prepareNodes creates or repairs the file with the nodes of the cluster, and returns the id of the server's master. Some releases
+// of Valkey 8 write an outdated shard for a replica, and then refuse to start. With a placeholder, the server keeps only its own id.
+func prepareNodes(dir, pod string, placeholder cluster.Placeholder, release engine.Release) (master string, err error) {
 	path := filepath.Join(dir, conf.NodesFile)
 	content, err := os.ReadFile(path)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("read the nodes of the cluster: %w", err)
+		return "", fmt.Errorf("read the nodes of the cluster: %w", err)
 	}
 	nodes := withMastersShards(string(content))
 	if len(content) == 0 {
 		nodes = cluster.FirstNodes(pod)
 	}
-	if master.Address != "" {
-		view, err := cluster.ParseView(strings.Split(nodes, "vars ")[0])
-		if err != nil {
-			return err
-		}
-		nodes = master.Nodes(pod, view.Self().ID, release.Since(7, 2))
+	id, master := ownNode(nodes)
+	if placeholder.Address != "" {
+		nodes, master = placeholder.Nodes(pod, id, release.Since(7, 2)), placeholder.NodeID(pod)
 	}
 	if nodes == string(content) {
-		return nil
+		return master, nil
 	}
 	if err := data.Replace(path, []byte(nodes), data.Cached); err != nil {
-		return fmt.Errorf("write the nodes of the cluster: %w", err)
+		return "", fmt.Errorf("write the nodes of the cluster: %w", err)
 	}
-	return nil
+	return master, nil
+}
+
+// ownNode returns the id of the server whose file this is, and that of its master.
+func ownNode(nodes string) (id, master string) {
+	for line := range strings.Lines(nodes) {
+		if fields := strings.Fields(line); len(fields) > 3 && strings.Contains(fields[2], "myself") {
+			return fields[0], fields[3]
+		}
+	}
+	return "", ""
 }
 
 // withMastersShards gives each replica the shard of its master. A line begins with the server's id,

@@ -22,11 +22,11 @@ import (
 
 func TestFirstNodes(t *testing.T) {
 	dir := t.TempDir()
-	require.NoError(t, prepareNodes(dir, "a-shard-17-0", cluster.Placeholder{}, engine.Release{}))
+	prepare(t, dir, "a-shard-17-0")
 	first, err := os.ReadFile(filepath.Join(dir, conf.NodesFile))
 	require.NoError(t, err)
 	require.Regexp(t, "^0011[0-9a-f]{36} :0@0 myself,master ", string(first))
-	require.NoError(t, prepareNodes(dir, "a-shard-17-0", cluster.Placeholder{}, engine.Release{}))
+	prepare(t, dir, "a-shard-17-0")
 	again, err := os.ReadFile(filepath.Join(dir, conf.NodesFile))
 	require.NoError(t, err)
 	require.Equal(t, first, again, "the id stays")
@@ -43,7 +43,7 @@ func TestNodesAreRepaired(t *testing.T) {
 	)
 	path := filepath.Join(dir, conf.NodesFile)
 	require.NoError(t, os.WriteFile(path, []byte(master+replica+old+vars), 0o600))
-	require.NoError(t, prepareNodes(dir, "a-shard-0-0", cluster.Placeholder{}, engine.Release{}))
+	prepare(t, dir, "a-shard-0-0")
 	repaired, err := os.ReadFile(path)
 	require.NoError(t, err)
 	require.Equal(t, master+"bb 10.0.0.2:6379@16379,,shard-id=11,tls-port=0 myself,slave aa 0 0 1 connected\n"+old+vars, string(repaired))
@@ -82,4 +82,10 @@ func TestFencedMasterRefusesReplicas(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, replicas == 0, strings.HasPrefix(user.Array[0].Str, "user "+acl.Replication+" on"), user.Array[0].Str)
 	}
+}
+
+func prepare(t *testing.T, dir, pod string) {
+	t.Helper()
+	_, err := prepareNodes(dir, pod, cluster.Placeholder{}, engine.Release{})
+	require.NoError(t, err)
 }

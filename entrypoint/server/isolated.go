@@ -27,6 +27,7 @@ const spoiledFile = "entrypoint-spoiled"
 type isolation struct {
 	placeholder cluster.Placeholder // in the file that it started with
 	patient     bool                // its cluster-node-timeout is long
+	external    bool                // its tls-replication is that for the external master
 }
 
 // followPlaceholder reports whether an isolated server has a placeholder for this master. If not, it restarts the server with one.
@@ -46,10 +47,13 @@ func (w *watcher) followPlaceholder(source string) bool {
 	return false
 }
 
-// reconcileIsolation keeps an isolated server from taking its placeholder for failed. It would refuse writes for five seconds
-// after it has taken over.
+// reconcileIsolation changes the settings of a server that is isolated, or no longer is.
 func (w *watcher) reconcileIsolation(isolated bool) {
+	if w.isolation.external && !isolated {
+		w.isolation.external = !w.encryptReplication(w.settings.TLS.Only())
+	}
 	if isolated != w.isolation.patient {
+		// If it took its placeholder for failed, it would refuse writes for five seconds after it has taken over.
 		timeout := conf.NodeTimeout
 		if isolated {
 			timeout = 1 << 30 // twelve days

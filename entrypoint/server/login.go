@@ -58,15 +58,6 @@ func (w *watcher) setMasterLogin(external bool) bool {
 	case external:
 		username, password = w.settings.External.Username, w.settings.External.Password
 	}
-	if w.settings.Sharded() && external != w.externalLogin {
-		encrypted := w.settings.TLS.Only()
-		if external {
-			encrypted = w.settings.TLS.External != nil
-		}
-		if !w.encryptReplication(encrypted) {
-			return false
-		}
-	}
 	if !w.command(loginAs(username, password)...) {
 		return false
 	}

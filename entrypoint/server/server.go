@@ -254,7 +254,7 @@ func (s *Server) runProcess() (code int, stopped bool) {
 	if s.next != nil {
 		w.isolation.placeholder, s.next = *s.next, nil
 	}
-	p, err := s.start(w.status.Start, w.isolation.placeholder)
+	p, err := w.start()
 	if err != nil {
 		s.log.Error("can't start the server", "error", err)
 		return 1, false
@@ -320,11 +320,14 @@ func (s *Server) Woken() bool {
 
 // start starts the server detached: it keeps its data, and accepts neither
 // writes nor replicas until its first commands.
-func (s *Server) start(start data.Start, master cluster.Placeholder) (*process.Process, error) {
+func (w *watcher) start() (*process.Process, error) {
+	s, start := w.Server, w.status.Start
 	if s.settings.Sharded() {
-		if err := prepareNodes(s.settings.Data.Dir, s.settings.PodName, master, s.release); err != nil {
+		master, err := prepareNodes(s.settings.Data.Dir, s.settings.PodName, w.isolation.placeholder, s.release)
+		if err != nil {
 			return nil, err
 		}
+		w.isolation.external = master == cluster.Placeholder{}.NodeID(s.settings.PodName)
 	}
 	if s.applied.variable == "" {
 		if err := s.ReloadConfiguration(); err != nil {
@@ -332,7 +335,7 @@ func (s *Server) start(start data.Start, master cluster.Placeholder) (*process.P
 		}
 		s.applied.variable = *s.config.Load()
 	}
-	s.applied.fixed = conf.Fixed(s.settings, conf.Start{AppendOnly: start.AppendOnly, Users: s.firstUsers(), Release: s.release})
+	s.applied.fixed = conf.Fixed(s.settings, conf.Start{AppendOnly: start.AppendOnly, Users: s.firstUsers(), Release: s.release, External: w.isolation.external})
 	if certs := s.settings.TLS.Certs; certs != nil {
 		if err := certs.Bundle().Write(s.settings.Server.RunDir); err != nil {
 			return nil, err

@@ -92,13 +92,16 @@ func installed(ctx context.Context, release string) ([]manifest.Object, error) {
 	return ours.Read(bytes.NewReader(bytes.Join(manifests, []byte("\n---\n"))))
 }
 
-// follower returns the master's StatefulSet. If the release has several copies of the chart, it is that of
+// follower returns the StatefulSet of the master, or of the first shard. If the release has several copies of the chart, it is that of
 // the copy that follows an external server.
 func follower(objects []manifest.Object) (manifest.Object, bool) {
 	for _, o := range objects {
 		if ours.Setting(o, "ENTRYPOINT_EXTERNAL_MASTER") != "" {
 			return o, true
 		}
+	}
+	if set, ok := ours.StatefulSet(objects, ours.Cluster); ok {
+		return set, true
 	}
 	return ours.StatefulSet(objects, ours.Master)
 }

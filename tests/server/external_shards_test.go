@@ -138,7 +138,8 @@ func intoShardsIsRefused(t *testing.T) {
 	// No survey sees these keys. The copy has got both commands in database 0.
 	inDatabase(2, "redis.call('SET', 'key', 1) redis.call('DEL', 'key')")
 	refused("the copy is wrong")
-	r.Master.Replace()
+	r.Master.Delete()
+	r.Master.Create()
 	refused("the copy is wrong")
 }
 

@@ -6,9 +6,6 @@ check: |
   {{- if (.Values.sentinel | default dict).enabled }}
   sentinel.enabled: Sentinels tell clients which pod is the master, and each shard has a master of its own
   {{- end }}
-  {{- if include "valkey.external" . }}
-  externalMaster.host: a shard has only a part of the keys, and cannot copy a server that has all of them
-  {{- end }}
   {{- if gt (int $master.replicaCount) 1 }}
   master.replicaCount: each shard has one master, and cluster.shards says how many shards there are
   {{- end }}
@@ -32,10 +29,6 @@ bad:
     architecture: cluster
     sentinel:
       enabled: true # <- here
-  - |
-    architecture: cluster
-    externalMaster:
-      host: old-redis-master # <- here
   - |
     architecture: cluster
     master:

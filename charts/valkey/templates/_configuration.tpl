@@ -60,7 +60,7 @@ checksum/common-configuration: {{ include "valkey.startLines" (dict "root" .root
 {{- if and (include "valkey.roleConfiguration" .) (not $values.existingConfigmap) }}
 checksum/role-configuration: {{ include "valkey.startLines" (dict "root" .root "text" $values.configuration) | sha256sum | trunc 32 | quote }}
 {{- end }}
-{{- if and (eq .role "master") (include "valkey.externalSecret" .root) (not .root.Values.externalMaster.existingSecret) }}
+{{- if and (include "valkey.follows" .) (include "valkey.externalSecret" .root) (not .root.Values.externalMaster.existingSecret) }}
 checksum/external-password: {{ derivePassword 1 "maximum" (toString .root.Values.externalMaster.password) .root.Release.Name (include "valkey.namespace" .root) | sha256sum | trunc 32 | quote }}
 {{- end }}
 {{- end -}}

@@ -152,7 +152,7 @@ Sentinels are told of each other by the same names as clients, and stay inside.
 {{- if eq (include "valkey.routing" $root) "proxy" }}
 {{ include "valkey.mastershipEnvironment" $root }}
 {{- end }}
-{{- if and (eq .role "master") (include "valkey.external" $root) }}
+{{- if include "valkey.follows" . }}
 {{ include "valkey.externalEnvironment" $root }}
 {{- end }}
 {{- with ($root.Values.restore | default dict).from }}

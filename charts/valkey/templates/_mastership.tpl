@@ -78,7 +78,7 @@ number of pods is no part of it: another one would restart all of them. Null mea
 */}}
 {{- define "valkey.failover" -}}
 {{- $failover := .Values.failover | default dict -}}
-{{- if and (ne (toString $failover.enabled) "false") (eq (include "valkey.routing" .) "proxy") (not (include "valkey.external" .)) -}}
+{{- if and (ne (toString $failover.enabled) "false") (eq (include "valkey.routing" .) "proxy") (or (eq .Values.architecture "cluster") (not (include "valkey.external" .))) -}}
 true
 {{- end -}}
 {{- end -}}
@@ -104,6 +104,13 @@ among them, as a replica's pod does that has become master.
 {{- $external := .Values.externalMaster | default dict -}}
 {{- if $external.host -}}
 true
+{{- end -}}
+{{- end -}}
+
+{{/* valkey.follows: dict "root" "role", and "shard": `true` if these pods are told of the server outside, or nothing */}}
+{{- define "valkey.follows" -}}
+{{- if or (eq .role "master") (and (eq .role "cluster") (eq (toString .shard) "0")) -}}
+{{- include "valkey.external" .root -}}
 {{- end -}}
 {{- end -}}
 

@@ -173,7 +173,7 @@ spec:
           mountPath: /run/secrets/users
           readOnly: true
         {{- end }}
-        {{- if and (eq .role "master") (include "valkey.externalSecret" $root) }}
+        {{- if and (include "valkey.follows" .) (include "valkey.externalSecret" $root) }}
         - name: external-password
           mountPath: /run/secrets/external
           readOnly: true
@@ -183,7 +183,7 @@ spec:
           mountPath: /run/secrets/tls
           readOnly: true
         {{- end }}
-        {{- if and (eq .role "master") (include "valkey.externalTlsSecret" $root) }}
+        {{- if and (include "valkey.follows" .) (include "valkey.externalTlsSecret" $root) }}
         - name: external-certificate
           mountPath: /run/secrets/external-tls
           readOnly: true

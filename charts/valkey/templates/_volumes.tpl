@@ -48,7 +48,7 @@
           name: {{ tpl . $root | quote }}
       {{- end }}
 {{- end }}
-{{- if and (eq .role "master") (include "valkey.externalSecret" $root) }}
+{{- if and (include "valkey.follows" .) (include "valkey.externalSecret" $root) }}
 - name: external-password
   secret:
     secretName: {{ include "valkey.externalSecret" $root | quote }}
@@ -61,7 +61,7 @@
   secret:
     secretName: {{ include "valkey.tlsSecretName" $root | quote }}
 {{- end }}
-{{- if and (eq .role "master") (include "valkey.externalTlsSecret" $root) }}
+{{- if and (include "valkey.follows" .) (include "valkey.externalTlsSecret" $root) }}
 - name: external-certificate
   secret:
     secretName: {{ include "valkey.externalTlsSecret" $root | quote }}

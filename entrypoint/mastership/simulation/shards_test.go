@@ -201,7 +201,7 @@ func (t *timeline) dataPods() (pods []*pod) {
 
 // pending says what is missing until the listed shards share the slots, and all servers agree.
 func (r *shards) pending(w *world) (string, time.Duration) {
-	return r.missing(w), 3*time.Minute + 30*r.moveTime
+	return r.missing(w), 8*time.Minute + 30*r.moveTime // pods that miss a list follow the last order of the hook for five minutes
 }
 
 func (r *shards) missing(w *world) string {
