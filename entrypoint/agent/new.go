@@ -25,11 +25,12 @@ func New(s settings.Settings, binary string, release engine.Release, children *p
 	a := &Agent{
 		settings: s, release: release, children: children, log: log, key: key, sender: peer.NewSender(peer.NewClient(key, s.Peers.ControlPort)),
 		events: make(chan any, 64), notMaster: make(chan struct{}, 1), ended: make(chan struct{}),
-		directory: peer.Directory{Self: s.PodName, Address: s.PodIP, PeersFile: s.Peers.File, Witnesses: s.Sentinel.File, Shard: s.Shard, Services: s.Peers.Services, Previous: s.Peers.PreviousServices, HostsFile: s.Peers.HostsFile},
+		directory: peer.Directory{Self: s.PodName, Address: s.PodIP, PeersFile: s.Peers.File, Witnesses: s.Sentinel.File, Shard: s.Shard, MayGrow: s.MayGrow(), Services: s.Peers.Services, Previous: s.Peers.PreviousServices, HostsFile: s.Peers.HostsFile},
 	}
 	a.discovery = peer.NewDiscovery(a.directory, log, func(found peer.Survey) { a.report(found) })
 	start := controller.Start{ID: rand.Uint64() | 1, Epoch: time.Now().Unix() - int64(clock.Now()/time.Second)}
 	start.MemoryLimit = server.MemoryLimit(server.ControlGroup)
+	start.Growth, _, _ = peer.ReadGrowth(s.Peers.File) // the first lookup reports an error
 	if err := loadCreated(s.Server.RunDir, &start.Created); err != nil {
 		log.Warn("can't record when this pod was created", "error", err)
 	}

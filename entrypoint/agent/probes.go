@@ -60,7 +60,7 @@ func (a *Agent) ready(s *controller.Snapshot) error {
 	switch {
 	case a.clientsGone.Load():
 		return errors.New("leaving: clients use other pods")
-	case s.Elsewhere:
+	case s.Elsewhere, s.Stuck:
 		return errors.New(s.Reason)
 	case s.Leaving && (leads || !s.MasterLeaves || a.endpoint == nil):
 		// Kubernetes sends no clients to a terminating pod once another pod is ready.
@@ -73,7 +73,7 @@ func (a *Agent) ready(s *controller.Snapshot) error {
 		return errors.New("the server has not started yet")
 	case observed.Loading():
 		return errors.New("loading")
-	case a.settings.Sharded() && !observed.Joined && !s.AwaitsPromotion:
+	case a.settings.Sharded() && !observed.Joined && !s.AwaitsFirstShard:
 		return errors.New("the server has not joined the others yet")
 	case clock.Now()-observed.Answered > freshFor:
 		return fmt.Errorf("the server last answered %s ago", (clock.Now() - observed.Answered).Round(time.Second))

@@ -52,9 +52,11 @@ func (s *shards) run(stopping, ending context.Context, a *Agent) {
 }
 
 func (s *shards) update(ending context.Context, a *Agent, all []peer.Shard) {
-	for _, shard := range all {
+	growth, _, _ := peer.ReadGrowth(a.settings.Peers.File)
+	for i, shard := range all {
 		own := func(host string) bool { return peer.PodOf(host) == a.settings.PodName }
 		wanted := slices.ContainsFunc(peer.WitnessesOf(shard.Name, all), own)
+		wanted = wanted && (i > 0 || growth != peer.Prepared) // the old pods don't know this vote
 		if has := s.vote(shard.Name); has != nil && !wanted {
 			has.withdraw()
 		} else if has == nil && wanted {
@@ -116,7 +118,7 @@ func (s *shards) addWitness(a *Agent, shard peer.Shard) {
 
 // voterFor returns the agent that votes in the elections of a shard; nil if this pod has no vote there.
 func (a *Agent) voterFor(shard string) *Agent {
-	if shard == a.settings.Shard {
+	if shard == a.settings.Shard || a.settings.MayGrow() && (shard == "") != (a.settings.Shard == "") {
 		return a
 	}
 	if vote := a.shards.vote(shard); vote != nil {

@@ -16,7 +16,7 @@ const noBus = 1
 // Placeholder stands for a master that is not in the cluster, or not yet.
 type Placeholder struct {
 	Address string // "ip:port"
-	ID      string // that it will have in the cluster; "": it never joins
+	ID      string // that it will have in the cluster; if it never joins, ExternalID or OldPodID
 }
 
 // Nodes returns the nodes.conf of a pod's server with this id that replicates from the placeholder. Releases since 7.2 need
@@ -30,16 +30,14 @@ func (p Placeholder) Nodes(pod, id string, since72 bool) string {
 		its = own + ",tls-port=" + port
 	}
 	return fmt.Sprintf("%s %s:%s@%d%s master - 0 0 0 connected 0-16383\n%s :0@0%s myself,slave %[1]s 0 0 0 connected\nvars currentEpoch 0 lastVoteEpoch 0\n",
-		p.NodeID(pod), ip, port, noBus, its, id, own)
+		p.ID, ip, port, noBus, its, id, own)
 }
 
-// NodeID returns the id of the placeholder in a pod's server.
-func (p Placeholder) NodeID(pod string) string {
-	if p.ID == "" {
-		return Mark(pod) + strings.Repeat("f", 36)
-	}
-	return p.ID
-}
+// ExternalID returns the id of the external master in a pod's server.
+func ExternalID(pod string) string { return Mark(pod) + strings.Repeat("f", 36) }
+
+// OldPodID returns the id that a master from before the release had shards has in a pod's server.
+func OldPodID(pod string) string { return Mark(pod) + strings.Repeat("e", 36) }
 
 // FollowsPlaceholder reports whether the server is a replica of a placeholder.
 func (v View) FollowsPlaceholder() bool { return v.Member(v.Self().Follows).Bus == noBus }

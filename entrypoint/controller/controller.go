@@ -14,6 +14,7 @@
 //	replaced.go      keeps a pod that was deleted by force away from the others
 //	giveup.go        elects a master without the pods that are silent, in releases without failover
 //	external.go      follows an external master, until promote.go ends that
+//	growth.go        takes a release from one master to shards
 //	othershards.go   what pods of other shards report, and one cluster of all servers
 //	reshard.go       chooses which slots move to other shards
 //	shrink.go        decides which shards own slots while shards are removed
@@ -32,6 +33,7 @@ import (
 	"time"
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/backup"
+	"github.com/helm-valkey/helm-valkey/entrypoint/cluster"
 	"github.com/helm-valkey/helm-valkey/entrypoint/data"
 	"github.com/helm-valkey/helm-valkey/entrypoint/engine"
 	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
@@ -91,6 +93,7 @@ type Start struct {
 	Chosen  backup.Chosen // the backup that is being restored
 
 	MemoryLimit int64 // of the container; 0: there is none
+	Growth      peer.Growth
 }
 
 // Server is this pod's server. No method waits for it: an Observed shows the result.
@@ -139,7 +142,7 @@ func New(o Options, start Start, now time.Duration) *Controller {
 	c.counters.Handovers = map[string]int{}
 	c.otherShards = map[string]*shardState{}
 	c.desired.Frozen = true // no writes before the machine has decided
-	c.restore.chosen = start.Chosen
+	c.restore.chosen, c.growth.state = start.Chosen, start.Growth
 	c.external = external{address: externalMaster(o.Settings, start.Record.Members), memoryLimit: start.MemoryLimit}
 	c.machine = mastership.New(c.config(start), start.Record, now)
 	c.status = c.machine.Status()
@@ -278,6 +281,7 @@ func (c *Controller) updateStatus(o Observed) {
 	if c.Settings.Role == settings.Shard {
 		c.updateView(o.Status)
 	}
+	c.updateGrowth()
 	status := c.machineStatus(o)
 	for _, replica := range status.Replicas {
 		if c.registry.replacedAt(replica) {
@@ -299,6 +303,10 @@ func (c *Controller) machineStatus(l Observed) *mastership.Server {
 		return s
 	}
 	s.Master, s.LinkUp, s.Syncing = l.Master(), l.Linked(), l.Syncing() || l.SyncDropped
+	grows := c.grows()
+	if s.Barred = c.awaitsOldPods(); grows && l.Spoiled {
+		s.Barred, s.Syncing = true, true // a wrong copy has no position
+	}
 	s.Resynced, s.Flushed = l.Resynced, l.Flushed
 	s.History, s.Offset = l.Position()
 	if before := l.Forks(); len(before) > 0 {
@@ -306,7 +314,7 @@ func (c *Controller) machineStatus(l Observed) *mastership.Server {
 	}
 	s.Empty = !l.hasData
 	s.MinReplicas = l.MinReplicas
-	s.DiskFails = c.prefersHandover(l.Status)
+	s.Reserve = c.prefersHandover(l.Status) || grows
 	if source := l.Source(); source != "" {
 		host, _, _ := net.SplitHostPort(source)
 		s.Source = c.registry.name(host)
@@ -392,9 +400,12 @@ func (c *Controller) setDesired(want mastership.Want) {
 		// it has no link.
 		ready := master.Role == RoleMaster || master.Linked && copies(c.machine.Record().Members)
 		d.MasterAddress, d.MasterNode, d.MasterReady, d.MasterPosition = c.serverAddress(&master.Peer), master.node(), ready, master.Position
+		if c.isOld(d.Source) {
+			d.MasterNode, d.MasterReady = cluster.OldPodID(c.Settings.PodName), ready && c.misfit(master) == ""
+		}
 	}
 	if d.Role == mastership.External {
-		d.MasterAddress = c.externalAddress()
+		d.MasterAddress, d.MasterNode = c.externalAddress(), cluster.ExternalID(c.Settings.PodName)
 	}
 	d.OthersHoldData, d.Plaintext = c.othersHoldData(), c.needsPlaintext()
 	d.CanBeCopied = c.diskFailed() && c.anyPeerAnswers()

@@ -128,19 +128,19 @@ func (c *Controller) room() migrate.Room {
 }
 
 // isolated reports whether this pod's server must not meet the others of the cluster. That is so in the first shard until its
-// master has replaced the external one. In a cluster, the replica of a replica would follow the external master itself.
+// master has replaced the external one, or the old pods. In a cluster, the replica of a replica would follow the external master itself.
 func (c *Controller) isolated() bool {
 	if c.Settings.Role != settings.Shard {
 		return false
 	}
-	if m := c.machine.Record().Members; !m.Own && cmp.Or(c.Settings.External.Address, m.Source) != "" {
+	if m := c.machine.Record().Members; !m.Own && cmp.Or(c.Settings.External.Address, m.Source) != "" || c.grows() {
 		return true
 	}
 	return c.view.FollowsPlaceholder() && !slices.ContainsFunc(c.shardNodes(), func(n cluster.Node) bool { return n.Master })
 }
 
-// awaitsPromotion reports whether another shard follows an external master. This shard gets no slots until that ends.
-func (c *Controller) awaitsPromotion() bool {
+// awaitsFirstShard reports whether the first shard is isolated. This one gets no slots until that ends.
+func (c *Controller) awaitsFirstShard() bool {
 	for _, other := range c.otherShards {
 		if other.report.Isolated {
 			return true
@@ -197,8 +197,8 @@ func (c *Controller) explainExternal(s *mastership.Status) {
 		s.Reason = elsewhere
 	case !s.Copies && outside != "" && outside != s.Source && s.Leader != "" && s.Reason == "":
 		s.Reason = outside + " is not followed: this release has data of its own, and accepts writes"
-	case s.Reason == "" && c.awaitsPromotion():
-		s.Reason = "this shard gets its keys when the release is promoted"
+	case s.Reason == "" && c.awaitsFirstShard():
+		s.Reason = "this shard gets its keys after the first shard has taken over"
 	case s.State == mastership.StateWaiting && c.restore.reason != "":
 		s.Reason = c.restore.reason
 	case !s.Copies, e.address == "":

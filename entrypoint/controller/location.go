@@ -5,6 +5,8 @@ package controller
 import (
 	"fmt"
 	"path/filepath"
+
+	"github.com/helm-valkey/helm-valkey/entrypoint/peer"
 )
 
 // elsewhere returns why this release must not elect a master yet: its data is under another name or architecture, or pods
@@ -12,6 +14,7 @@ import (
 // into the cluster. Once there is a master, it doesn't matter.
 func (c *Controller) elsewhere() string {
 	switch {
+	case c.growth.state != peer.NotGrowing: // see awaitsOldPods
 	case c.observed.DataLocation != "":
 		return fmt.Sprintf("the data of this release is in %s. Set architecture and names back in the values, or delete Secret %s to go on without that data",
 			c.observed.DataLocation, filepath.Base(c.Settings.Data.LocationFile))

@@ -61,6 +61,7 @@ type Peer struct {
 	Passwords    settings.Validities `json:"passwords,omitempty"`
 	Backup       backup.Record       `json:"backup,omitzero"`
 	Restores     string              `json:"restores,omitempty"` // the backup that its shard is restored from
+	Size         *migrate.Size       `json:"size,omitempty"`     // of its data, if it is an old pod of a release that grows into shards
 }
 
 // messages is the state of the exchange with other pods.
@@ -139,6 +140,9 @@ func (c *Controller) delivered(d Delivered) {
 // receive handles what another pod sent.
 func (c *Controller) receive(l Envelope) {
 	if l.Sender.Name == "" || l.Sender.Name == c.Settings.PodName || c.registry.replaced(&l.Sender) {
+		return
+	}
+	if l.Sender.Size != nil && c.ignoresOldPods() {
 		return
 	}
 	if l.Replaced {

@@ -25,6 +25,7 @@ type sharding struct {
 	otherShards   map[string]*shardState // by name
 	queries       []pendingQuery         // from pods of other shards
 	moving        moving                 // of slots
+	growth        growth
 }
 
 // Layout is the shards that the release should have.
@@ -44,7 +45,7 @@ type ShardReport struct {
 	Left   time.Duration   `json:"left,omitempty"` // of its lease
 	Acks   int             `json:"acks,omitempty"` // how many replicas confirm a write
 	Nodes  []cluster.Node  `json:"nodes"`          // the shard's servers
-	// Isolated is true while the shard follows an external master. It reports no servers then.
+	// Isolated is true while the shard has all data, and has not joined the others. It reports no servers then.
 	Isolated bool `json:"isolated,omitempty"`
 	// Restores is the backup that the shard is restored from, undecided, or "".
 	Restores string        `json:"restores,omitempty"`
@@ -206,14 +207,14 @@ func (c *Controller) updateShard(d ShardReported) {
 		n = &shardState{}
 		c.otherShards[d.Shard] = n
 	}
-	before := masterSlots(n.report.Nodes)
+	before, isolated := masterSlots(n.report.Nodes), n.report.Isolated
 	n.report, n.at = d.Report, d.At
 	if c.moving.move.LostTarget(n.report.Nodes) {
 		c.cancelMove()
 	}
 	c.trust(&n.report.Master)
 	c.setShardRoute(d.Shard, n)
-	if masterSlots(n.report.Nodes) != before {
+	if masterSlots(n.report.Nodes) != before || n.report.Isolated != isolated {
 		c.assignSlots()
 	}
 }
@@ -255,8 +256,13 @@ func (c *Controller) assignSlots() {
 		return
 	}
 	assigned := map[string]slot.Set{cluster.Shard(c.Settings.PodName): masterSlots(c.shardNodes())}
+	if c.isolated() {
+		assigned[c.Settings.Shard] = slot.All()
+	}
 	for shard, n := range c.otherShards {
-		assigned[shard] = masterSlots(n.report.Nodes)
+		if assigned[shard] = masterSlots(n.report.Nodes); n.report.Isolated {
+			assigned[shard] = slot.All()
+		}
 	}
 	if c.routes.assigned != nil && maps.Equal(assigned, c.routes.assigned) {
 		return

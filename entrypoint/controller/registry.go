@@ -134,6 +134,9 @@ func (b *registry) names() map[string]string {
 // removed from the list of peers, and still have the only copy of the data.
 func (c *Controller) updatePods(s peer.Survey) {
 	b := &c.registry
+	if c.growth.state = s.Growth; c.ignoresOldPods() {
+		s.Hosts = slices.DeleteFunc(s.Hosts, func(h peer.Host) bool { return !h.Witness && c.isOld(h.Pod()) })
+	}
 	for _, member := range c.status.Members {
 		if member.Pod != b.self && b.pods[member.Pod] == nil {
 			b.entry(member.Pod).witness = !member.Data
@@ -143,7 +146,7 @@ func (c *Controller) updatePods(s peer.Survey) {
 		b.waitUntil = 0
 	}
 	if pods := b.resolve(s, c.leaving.requested(), c.hasVolume); len(c.status.Members) > 0 || c.now >= b.waitUntil {
-		c.step(pods)
+		c.step(c.withOldMembers(pods))
 	}
 	c.updatePeerIPs()
 }

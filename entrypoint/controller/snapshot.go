@@ -42,13 +42,14 @@ type Snapshot struct {
 	Behind        Behind
 	Survey        migrate.Survey // of the external master
 	Room          migrate.Room   // for its data
-	// AwaitsPromotion is true while another shard follows an external master.
-	AwaitsPromotion bool
-	Slots           *metrics.Slots // nil unless the release has shards
-	Serves          slot.Set
-	SlotsMoved      time.Duration // see cluster.View
-	Elsewhere       bool          // the pod waits because the release has its data elsewhere
-	Backups         backup.Record
+	// AwaitsFirstShard is true while that has all data, and has not joined this shard.
+	AwaitsFirstShard bool
+	Stuck            bool           // the release can't grow into shards: Reason says why
+	Slots            *metrics.Slots // nil unless the release has shards
+	Serves           slot.Set
+	SlotsMoved       time.Duration // see cluster.View
+	Elsewhere        bool          // the pod waits because the release has its data elsewhere
+	Backups          backup.Record
 }
 
 // Lag returns how many bytes the server is behind the external master.
@@ -81,6 +82,7 @@ func (c *Controller) publish() {
 	status := c.status
 	status.Reason += c.advice(&status)
 	c.explainExternal(&status)
+	stuck := c.explainGrowth(&status)
 	c.explainData(&status)
 	if c.Settings.Sharded() {
 		status.Reason = cmp.Or(status.Reason, c.node.Abandoned(c.expectedPods))
@@ -95,17 +97,17 @@ func (c *Controller) publish() {
 	s := &Snapshot{
 		Status: status, Observed: c.observed.Status, Leaving: c.leaving.requested(), Frozen: c.frozen != 0, NoMasterSince: c.election.noMasterSince,
 		Names: c.registry.names(), Counters: c.counters, Behind: c.behind, Backups: c.backups,
-		Survey: c.external.survey, Elsewhere: c.waitsForData(),
+		Survey: c.external.survey, Elsewhere: c.waitsForData(), Stuck: stuck,
 	}
 	if c.Settings.Sharded() {
-		s.AwaitsPromotion = c.awaitsPromotion()
+		s.AwaitsFirstShard = c.awaitsFirstShard()
 		if status.Copies {
 			s.Room = c.room()
 		}
 		s.Serves, s.SlotsMoved = c.view.Self().Slots, c.view.Moved
 		s.Slots = &metrics.Slots{Served: s.Serves.Len(), Covered: c.node.Owned.Len(), Moving: c.moving.cancel != nil}
-		if s.AwaitsPromotion || c.desired.Isolated {
-			s.Slots = nil // none is missing: the external master has them
+		if s.AwaitsFirstShard || c.desired.Isolated {
+			s.Slots = nil // none is missing: the first shard will have all
 		}
 	}
 	if master := c.registry.pods[status.Leader]; master != nil {
@@ -159,7 +161,7 @@ func (c *Controller) trackLag(leader string) {
 // self is what this pod reports about itself to the others.
 func (c *Controller) self() Peer {
 	observed := c.observed.Status
-	p := Peer{Name: c.Settings.PodName, Address: Address(c.Settings), Created: c.created, Announced: Announced(c.Settings), Role: RoleOf(observed), Term: c.status.Promised.Number, GaveUp: c.election.gaveUp, Leaving: c.leaving.requested(), ReadOnly: observed.ReadOnly, Overflows: observed.Overflows, Passwords: c.Settings.Password.Known(), Backup: c.backups, Restores: c.restore.name()}
+	p := Peer{Name: c.Settings.PodName, Address: Address(c.Settings), Created: c.created, Announced: Announced(c.Settings), Role: RoleOf(observed), Term: c.status.Promised.Number, GaveUp: c.election.gaveUp, Leaving: c.leaving.requested(), ReadOnly: observed.ReadOnly, Overflows: observed.Overflows, Passwords: c.Settings.Password.Known(), Backup: c.backups, Restores: c.restore.name(), Size: c.growth.size}
 	if certs := c.Settings.TLS.Certs; certs != nil {
 		p.TLS, p.Certificates = c.Settings.Encrypts(), certs.Report()
 	}

@@ -39,7 +39,7 @@ func (m *Machine) preVote() {
 		}
 	}
 	m.wake(f.lastPreVote + retryInterval)
-	if m.config.Witness || m.server.State != Up || m.leaving.foreign {
+	if m.config.Witness || m.server.State != Up || m.server.Barred || m.leaving.foreign {
 		return
 	}
 	if until := c.noMasterSince + LeaseTime + 2*preVoteWait; !m.config.Failover && m.challenged() && m.now < until {

@@ -48,7 +48,8 @@ type Server struct {
 	Empty       bool          // the server holds no keys
 	Replicas    []string
 	MinReplicas int  // min-replicas-to-write, as the server confirms it
-	DiskFails   bool // the pod is master only if no other pod can be
+	Reserve     bool // the pod is master only if no other pod can be
+	Barred      bool // it is never a candidate
 }
 
 // ServerState says whether a server answers.

@@ -28,7 +28,7 @@ func TestLeavesADiskThatFails(t *testing.T) {
 			m := leader(now)
 			m.config.Home, m.config.Failback = tt.home, 1
 			fails := func(pod string) bool { return strings.Contains(tt.fails, pod) }
-			m.Step(now, &Server{Asked: now, Process: 1, State: Up, Since: 1, Master: true, History: "i", Offset: 100, Replicas: []string{"b", "c"}, DiskFails: fails("a")})
+			m.Step(now, &Server{Asked: now, Process: 1, State: Up, Since: 1, Master: true, History: "i", Offset: 100, Replicas: []string{"b", "c"}, Reserve: fails("a")})
 			for _, pod := range []string{"b", "c"} {
 				answer := promise(m, pod, now, 100)
 				answer.State.Reserve = fails(pod)

@@ -173,7 +173,7 @@ func (m *Machine) state() State {
 }
 
 // reserve reports whether this pod is master only if no other pod can be.
-func (m *Machine) reserve() bool { return m.config.Reserve || m.server.DiskFails }
+func (m *Machine) reserve() bool { return m.config.Reserve || m.server.Reserve }
 
 // positionFinal reports whether this pod's position can't change before the candidate wins: the server accepts no
 // writes, and follows no other pod. Only then may the pod vote. Otherwise its server might acknowledge writes of the

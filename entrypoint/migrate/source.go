@@ -7,8 +7,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
-	"slices"
 	"strconv"
 	"time"
 
@@ -47,8 +45,7 @@ type SourceStatus struct {
 	Loading  bool
 	Cluster  bool
 	Release  engine.Release
-	Keys     map[int]int64 // by database
-	Memory   int64         // that its keys need
+	Size
 }
 
 // Status reads the state of the server.
@@ -79,12 +76,7 @@ func read(fields info.Info) (SourceStatus, error) {
 		Loading: fields.Is("loading") || fields.Is("async_loading"),
 		Cluster: fields.Is("cluster_enabled"),
 		Release: release,
-		Keys:    map[int]int64{},
-		Memory:  fields.KeysMemory(),
-	}
-	for name, database := range fields.Databases() {
-		number, _ := strconv.Atoi(name)
-		state.Keys[number], _ = strconv.ParseInt(database["keys"], 10, 64)
+		Size:    SizeOf(fields),
 	}
 	_, state.Guarded = fields["min_slaves_good_slaves"]
 	if fields["role"] == "slave" {
@@ -105,28 +97,6 @@ func (s SourceStatus) Problem(own engine.Release) string {
 	default:
 		return ""
 	}
-}
-
-// Room is what the first shard of a release can hold. It gets all data of the external master at first. The zero value is a
-// release without shards.
-type Room struct {
-	Databases int
-	Memory    int64 // for keys; 0: there is no limit
-}
-
-// Misfit returns why the data of a server in this state does not fit; "" if it does.
-func (s SourceStatus) Misfit(r Room) string {
-	for _, database := range slices.Sorted(maps.Keys(s.Keys)) {
-		if r.Databases > 0 && database >= r.Databases {
-			return fmt.Sprintf("it has %d keys in database %d, which the shards don't have: move or delete these keys. From Valkey 9.0 on, the directive cluster-databases adds databases",
-				s.Keys[database], database)
-		}
-	}
-	if r.Memory > 0 && s.Memory > r.Memory {
-		return fmt.Sprintf("its keys need %d MiB of memory, and a shard has room for %d: raise the limit until the keys are spread, because the first shard gets all of them",
-			s.Memory>>20, r.Memory>>20)
-	}
-	return ""
 }
 
 // directive is a setting that all releases know by this name.

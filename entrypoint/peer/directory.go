@@ -41,6 +41,7 @@ type Directory struct {
 	PeersFile string
 	Witnesses string // file with the names of the pods that have a vote and no data; "" if there are none
 	Shard     string // lists only the pods of this shard; "" if the release has no shards
+	MayGrow   bool   // also lists the pods of the other architecture: see Growth
 	Services  []string
 	Previous  []string // headless Services of the release's pods under another architecture
 	HostsFile string
@@ -89,6 +90,7 @@ type Survey struct {
 	Partial bool   // the lookup of a Service failed: it may list more pods
 	// Previous is one of Directory.Previous that still has pods, or "".
 	Previous string
+	Growth   Growth
 }
 
 // Survey looks up all peers.
@@ -101,6 +103,13 @@ func (d Directory) Survey(ctx context.Context) (Survey, error) {
 	if err != nil {
 		return Survey{}, err
 	}
+	growth, others, err := ReadGrowth(d.PeersFile)
+	if err != nil {
+		return Survey{}, err
+	}
+	if d.MayGrow {
+		names = append(names, others...)
+	}
 	all := slices.Concat(names, witnesses, d.Services, d.Previous)
 	found := make([]Host, len(all))
 	each(len(all), func(i int) { found[i] = d.Lookup(ctx, all[i]) })
@@ -110,7 +119,7 @@ func (d Directory) Survey(ctx context.Context) (Survey, error) {
 		hosts[len(names)+i].Witness = true
 	}
 
-	s := Survey{Nothing: true}
+	s := Survey{Nothing: true, Growth: growth}
 	for _, service := range previous {
 		if len(service.Addresses) > 0 {
 			s.Previous = service.Pod()

@@ -189,7 +189,7 @@ func prepareNodes(dir, pod string, placeholder cluster.Placeholder, release engi
 	}
 	id, master := ownNode(nodes)
 	if placeholder.Address != "" {
-		nodes, master = placeholder.Nodes(pod, id, release.Since(7, 2)), placeholder.NodeID(pod)
+		nodes, master = placeholder.Nodes(pod, id, release.Since(7, 2)), placeholder.ID
 	}
 	if nodes == string(content) {
 		return master, nil

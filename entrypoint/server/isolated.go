@@ -14,13 +14,12 @@ import (
 	"github.com/helm-valkey/helm-valkey/entrypoint/cluster"
 	"github.com/helm-valkey/helm-valkey/entrypoint/conf"
 	"github.com/helm-valkey/helm-valkey/entrypoint/data"
-	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
 )
 
-// While a sharded release follows an external master, the servers of its first shard are isolated: each is a cluster of its own,
-// and replicates from a cluster.Placeholder.
+// While a sharded release follows an external master or its own old pods, the servers of its first shard are isolated: each is a
+// cluster of its own, and replicates from a cluster.Placeholder.
 
-// spoiledFile is in the data directory if the copy differs from the external master's data.
+// spoiledFile is in the data directory if the copy differs from its master's data.
 const spoiledFile = "entrypoint-spoiled"
 
 // isolation is what a process was given because it is isolated.
@@ -36,8 +35,8 @@ func (w *watcher) followPlaceholder(source string) bool {
 	want := cluster.Placeholder{Address: source, ID: d.MasterNode}
 	view, err := cluster.ParseView(w.status.Nodes)
 	switch {
-	case err != nil, want.ID == "" && d.Role != mastership.External:
-	case w.gate.source == source && view.Self().Follows == want.NodeID(w.settings.PodName):
+	case err != nil, want.ID == "":
+	case w.gate.source == source && view.Self().Follows == want.ID:
 		return true
 	case w.isolation.placeholder != want:
 		w.log.Info("restarting the server as a replica of a server outside the cluster", "address", source)
@@ -73,7 +72,7 @@ func (w *watcher) reconcileIsolation(isolated bool) {
 	}
 }
 
-// spoiled reports whether a command of the external master has failed here. After a SELECT that fails, the server writes the
+// spoiled reports whether a command of the master has failed here. After a SELECT that fails, the server writes the
 // keys of another database into database 0. A restart may keep these keys, so a file remembers it.
 func (w *watcher) spoiled() bool {
 	path := filepath.Join(w.settings.Data.Dir, spoiledFile)
@@ -81,7 +80,7 @@ func (w *watcher) spoiled() bool {
 		_, err := os.Stat(path)
 		return !errors.Is(err, fs.ErrNotExist)
 	}
-	w.log.Error("a command of the external master has failed here, so the copy is wrong")
+	w.log.Error("a command of the master has failed here, so the copy is wrong")
 	if err := data.Replace(path, nil, data.Durable); err != nil {
 		w.log.Warn("can't save a file", "file", spoiledFile, "error", err)
 	}

@@ -327,7 +327,7 @@ func (w *watcher) start() (*process.Process, error) {
 		if err != nil {
 			return nil, err
 		}
-		w.isolation.external = master == cluster.Placeholder{}.NodeID(s.settings.PodName)
+		w.isolation.external = master == cluster.ExternalID(s.settings.PodName)
 	}
 	if s.applied.variable == "" {
 		if err := s.ReloadConfiguration(); err != nil {

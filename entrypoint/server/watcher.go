@@ -162,7 +162,7 @@ func emptied(before, now info.Info) bool {
 // readInfo reads the state of the replication, and once in a while everything.
 func (w *watcher) readInfo() (info.Info, error) {
 	before := w.status.Info
-	if before != nil && !before.Is("loading") && !w.disk.awaitsSnapshot && w.now()-w.fullInfoAt < fullInfoEvery {
+	if before != nil && !before.Is("loading") && !w.disk.awaitsSnapshot && !w.isolation.patient && w.now()-w.fullInfoAt < fullInfoEvery {
 		reply, err := w.do("INFO", "replication")
 		if err != nil {
 			return nil, err

@@ -420,6 +420,12 @@ func (s Settings) HomePod() string {
 	return pod
 }
 
+// MayGrow reports whether this pod has data, and elects with the pods of the other architecture while the release grows into
+// shards: it is in the first shard, or in none.
+func (s Settings) MayGrow() bool {
+	return s.Role != Sentinel && (!s.Sharded() || strings.HasSuffix(s.Shard, "-0"))
+}
+
 // IsHome reports whether this pod begins as master.
 func (s Settings) IsHome() bool { return s.Standalone() || s.PodName == s.HomePod() }
 

@@ -172,7 +172,7 @@ func (p *Pod) environ() []string {
 		}, ",")
 	}
 	if p.Role == shardRole {
-		env["PEER_SERVICES"] = shardsService
+		env["PEER_SERVICES"], env["PEERS_FILE"] = shardsService, filepath.Join(r.dir, shardsTopology, "peers")
 		env["FAILOVER"] = "true"
 	}
 	if len(r.Sentinels) > 0 {

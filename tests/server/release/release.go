@@ -72,6 +72,7 @@ type Release struct {
 	Encrypted atomic.Bool // clients use TLS at write endpoints
 
 	removed   []*Pod // pods of removed shards
+	aside     []*Pod // pods of the other architecture, while the release grows into shards
 	dir       string
 	network   *network   // nil: all on loopback
 	endpoints *endpoints // nil where mastership does not move
@@ -100,6 +101,7 @@ func New(tb testing.TB, options Options) *Release {
 		r.network, err = newNetwork()
 		require.NoError(tb, err)
 	}
+	require.NoError(tb, os.Mkdir(filepath.Join(dir, shardsTopology), 0o750))
 	r.write("password", options.Password+"\n")
 	r.write("key", rand.Text())
 	r.SetUsers("")
@@ -180,7 +182,9 @@ func (r *Release) Start() {
 // Pods returns all pods of servers, the master's first.
 func (r *Release) Pods() []*Pod { return slices.Concat(r.Masters, r.Replicas) }
 
-func (r *Release) all() []*Pod { return slices.Concat(r.Masters, r.Replicas, r.Sentinels, r.removed) }
+func (r *Release) all() []*Pod {
+	return slices.Concat(r.Masters, r.Replicas, r.Sentinels, r.removed, r.aside)
+}
 
 // Leader returns the pod that is master, by its own word, and that of its server.
 func (r *Release) Leader() *Pod {
@@ -232,16 +236,12 @@ func (r *Release) RemoveReplica() *Pod {
 // WritePeers writes the file of expected pods, as the chart's ConfigMap has it.
 func (r *Release) WritePeers() {
 	r.TB.Helper()
-	var lines strings.Builder
-	for _, p := range r.Pods() {
-		fmt.Fprintln(&lines, p.Host)
+	if r.Options.Shards > 0 {
+		r.write(shardsTopology+"/peers", hostsOf(r.Pods()))
+	} else {
+		r.write("peers", hostsOf(r.Pods()))
 	}
-	r.write("peers", lines.String())
-	lines.Reset()
-	for _, p := range r.Sentinels {
-		fmt.Fprintln(&lines, p.Host)
-	}
-	r.write("sentinels", lines.String())
+	r.write("sentinels", hostsOf(r.Sentinels))
 }
 
 // Configure replaces the server's configuration, for pods that start later.

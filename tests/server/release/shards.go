@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net"
 	"os/exec"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -15,8 +16,9 @@ import (
 )
 
 const (
-	shardRole     = "shard"
-	shardsService = fullname + "-shards." + namespaceName + domain
+	shardRole      = "shard"
+	shardsTopology = "shards" // the folder of their ConfigMap
+	shardsService  = fullname + "-shards." + namespaceName + domain
 )
 
 // AddShards returns the pods of additional shards. They are not started yet. Shards that were removed
@@ -95,17 +97,12 @@ func (r *Release) Shards() int { return len(r.Masters) / (r.Options.Replicas + 1
 
 // home is the pod that begins as master, of all or in its shard.
 func (p *Pod) home() *Pod {
-	if p.Role != shardRole {
-		return p.release.Master
+	first := podName("master", 0)
+	if p.Role == shardRole {
+		first = cluster.Shard(p.Name) + "-0"
 	}
-	for n := range p.release.Shards() {
-		for _, other := range p.release.Shard(n) {
-			if other == p {
-				return p.release.Shard(n)[0]
-			}
-		}
-	}
-	return nil
+	all := p.release.all()
+	return all[slices.IndexFunc(all, func(p *Pod) bool { return p.Name == first })]
 }
 
 // LeaderOf waits for the master of a shard.

@@ -1,0 +1,123 @@
+//go:build linux
+
+package controller
+
+import (
+	"slices"
+
+	"github.com/helm-valkey/helm-valkey/entrypoint/cluster"
+	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
+	"github.com/helm-valkey/helm-valkey/entrypoint/migrate"
+	"github.com/helm-valkey/helm-valkey/entrypoint/peer"
+	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
+)
+
+// A release grows from one master into shards in two upgrades. The first one adds the shards. The pods of the first shard become
+// members and replicas, like any new pod, but their servers are isolated. The second one removes the old pods. So the master hands
+// over to the first shard, as in any planned stop. When the last old pod has left, the first shard joins the others with all slots.
+
+// growth is what a pod knows about that.
+type growth struct {
+	state  peer.Growth
+	joined bool          // this pod's server is in the cluster: there is no way back
+	size   *migrate.Size // of an old pod's data
+}
+
+// inFirstShard reports whether this pod has data, and is in the first shard.
+func (c *Controller) inFirstShard() bool {
+	return c.Settings.Role == settings.Shard && c.Settings.MayGrow()
+}
+
+// isOld reports whether a pod with data is one of the old pods, for a pod of the first shard.
+func (c *Controller) isOld(pod string) bool {
+	return c.inFirstShard() && cluster.Shard(pod) != c.Settings.Shard
+}
+
+// updateGrowth handles a new status of the server.
+func (c *Controller) updateGrowth() {
+	g := &c.growth
+	g.joined = g.joined || len(c.view.Members) > 2 // more than itself and a placeholder
+	if g.size = nil; g.state != peer.NotGrowing && !c.Settings.Sharded() {
+		size := migrate.SizeOf(c.observed.Info)
+		g.size = &size
+	}
+}
+
+// grows reports whether this pod of the first shard still shares the data with the old pods.
+func (c *Controller) grows() bool {
+	if !c.inFirstShard() || c.growth.joined {
+		return false
+	}
+	// An old pod that was let go still has clients for a moment, and its write endpoint knows no shards.
+	answers := func(name string) bool {
+		e := c.registry.pods[name]
+		return e.Size != nil && c.now-e.lastHeard < 2*mastership.LeaseTime
+	}
+	return c.growth.state == peer.Prepared || c.awaitsOldPods() || len(c.oldMembers()) > 0 || slices.ContainsFunc(c.registry.sorted, answers)
+}
+
+// awaitsOldPods reports whether this pod of the first shard has not met the old pods yet. It must not be elected: it is empty,
+// and they may have exited with the data on their volume.
+func (c *Controller) awaitsOldPods() bool {
+	return c.inFirstShard() && c.growth.state != peer.NotGrowing && len(c.status.Members) == 0
+}
+
+func (c *Controller) oldMembers() (pods []string) {
+	for _, member := range c.status.Members {
+		if member.Data && c.isOld(member.Pod) {
+			pods = append(pods, member.Pod)
+		}
+	}
+	return pods
+}
+
+// ignoresOldPods reports whether the slots have begun to move. Old pods that come back with a rollback must not be elected then.
+func (c *Controller) ignoresOldPods() bool { return c.inFirstShard() && c.growth.joined }
+
+// oldMaster reports whether the last master that this pod of the first shard knows is an old pod.
+func (c *Controller) oldMaster() bool {
+	last := c.machine.Record().Members.Term.Pod
+	return last != "" && c.isOld(last)
+}
+
+// withOldMembers makes sure that no old pod counts as gone before the first shard has taken over. Its StatefulSet and its Service
+// are deleted, but it may still run, or have exited with newer data than the first shard has.
+func (c *Controller) withOldMembers(pods mastership.Pods) mastership.Pods {
+	if !c.oldMaster() {
+		return pods
+	}
+	for _, name := range c.oldMembers() {
+		pods = slices.DeleteFunc(pods, func(p mastership.Pod) bool { return p.Name == name })
+		pods = append(pods, mastership.Pod{Name: name, Set: statefulSet(name), Expected: true, Volume: true})
+	}
+	return pods
+}
+
+// misfit returns why this pod can't copy the data of an old pod; "" if it can, or if that is no old pod.
+func (c *Controller) misfit(master *entry) string {
+	if master == nil || master.Size == nil || !c.inFirstShard() {
+		return ""
+	}
+	return master.Size.Misfit(c.room())
+}
+
+// explainGrowth adds to the status what the release waits for, and returns whether an operator has to act.
+func (c *Controller) explainGrowth(s *mastership.Status) (stuck bool) {
+	const again = "set cluster.grow to false, delete the volumes of the shards, and begin again"
+	switch misfit := c.misfit(c.registry.pods[s.Leader]); {
+	case c.ignoresOldPods() && c.growth.state == peer.Prepared:
+		s.Reason = "the shards have data of their own, and don't copy the old pods. If the release has grown already, set architecture to cluster again. If not, " + again
+	case !c.grows():
+		return false
+	case c.observed.Spoiled:
+		s.Reason = "the copy is wrong, most likely because a client has selected a database that the shards don't have: the server's log names the command. Stop that client, " + again
+	case misfit != "" && s.State == mastership.StateSyncing:
+		s.Reason = s.Leader + " can't be copied: " + misfit
+	case s.State == mastership.StateWaiting && c.growth.state == peer.Switched && (c.awaitsOldPods() || c.oldMaster()):
+		s.Reason += ". If the old pods are gone, their volume has the data: set architecture to replication again"
+		return false
+	default:
+		return false
+	}
+	return true
+}
