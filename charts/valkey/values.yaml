@@ -186,6 +186,8 @@ cluster:
   shards: 3
   # -- Number of replicas in each shard. Changing it restarts no pod
   replicasPerShard: 1
+  # -- Take the data of a release with one master into shards: first set this, and in the next upgrade `architecture`
+  grow: false
   persistence:
     # -- Keep the data on volumes. Otherwise a new pod copies it from its shard's master
     enabled: true

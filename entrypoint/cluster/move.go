@@ -116,7 +116,7 @@ func (s *clusterState) slotCounts() (map[string]int, bool) {
 // inSync reports whether all of a shard's pods are in sync, and stay. Otherwise the loss of one pod could lose the keys that
 // move there.
 func (s *clusterState) inSync(shard string) bool {
-	return !slices.ContainsFunc(s.nodes, func(n Node) bool { return Shard(n.Pod) == shard && (!n.Ready || n.Leaving) })
+	return !slices.ContainsFunc(s.nodes, func(n Node) bool { return Shard(n.Pod) == shard && (!n.Ready || n.Leaving || n.Joining) })
 }
 
 // nextTransfer returns which shard gets slots from this one next, and how many slots. Surplus is negative for a

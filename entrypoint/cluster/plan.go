@@ -34,6 +34,7 @@ type Node struct {
 	Shards int  // how many shards should own slots, according to this pod: the first ones of the list
 
 	Leaving   bool `json:",omitzero"` // its pod was told to stop
+	Joining   bool `json:",omitzero"` // its server has not seen a working cluster yet, and refuses all keys
 	Exporting bool `json:",omitzero"` // it moves slots to another shard, or did since its last poll: Slots may be outdated
 
 	// The rest is from the server's view: see Report.

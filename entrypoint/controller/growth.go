@@ -4,6 +4,7 @@ package controller
 
 import (
 	"slices"
+	"time"
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/cluster"
 	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
@@ -15,6 +16,9 @@ import (
 // A release grows from one master into shards in two upgrades. The first one adds the shards. The pods of the first shard become
 // members and replicas, like any new pod, but their servers are isolated. The second one removes the old pods. So the master hands
 // over to the first shard, as in any planned stop. When the last old pod has left, the first shard joins the others with all slots.
+
+// oldPodsGone is how long the first shard has no master before it asks for the old pods.
+const oldPodsGone = 10 * time.Second
 
 // growth is what a pod knows about that.
 type growth struct {
@@ -93,6 +97,15 @@ func (c *Controller) withOldMembers(pods mastership.Pods) mastership.Pods {
 	return pods
 }
 
+// handoverDelay returns how long a master that is told to stop waits before it hands over. In the second upgrade, the other old pods
+// are told a moment later. If one of them took over, the first shard would have to copy all data again.
+func (c *Controller) handoverDelay() time.Duration {
+	if c.growth.state == peer.Prepared && !c.Settings.Sharded() {
+		return 3 * time.Second
+	}
+	return 0
+}
+
 // misfit returns why this pod can't copy the data of an old pod; "" if it can, or if that is no old pod.
 func (c *Controller) misfit(master *entry) string {
 	if master == nil || master.Size == nil || !c.inFirstShard() {
@@ -113,9 +126,8 @@ func (c *Controller) explainGrowth(s *mastership.Status) (stuck bool) {
 		s.Reason = "the copy is wrong, most likely because a client has selected a database that the shards don't have: the server's log names the command. Stop that client, " + again
 	case misfit != "" && s.State == mastership.StateSyncing:
 		s.Reason = s.Leader + " can't be copied: " + misfit
-	case s.State == mastership.StateWaiting && c.growth.state == peer.Switched && (c.awaitsOldPods() || c.oldMaster()):
-		s.Reason += ". If the old pods are gone, their volume has the data: set architecture to replication again"
-		return false
+	case c.growth.state == peer.Switched && (c.awaitsOldPods() || c.oldMaster()) && s.Leader == "" && c.now-c.election.noMasterSince > oldPodsGone:
+		s.Reason = "the old pods have not handed over, and their volume has the data. Set architecture to replication again"
 	default:
 		return false
 	}

@@ -76,7 +76,7 @@ func (c *Controller) beginStop() {
 	if !c.beingRemoved() {
 		c.cancelMove()
 	}
-	c.step(mastership.Stop{Deadline: c.now + max(last, 0)})
+	c.step(mastership.Stop{Deadline: c.now + max(last, 0), Delay: c.handoverDelay()})
 }
 
 // neverUsed reports whether this pod has no data, and never knew a master with data. No other pod needs its data or its vote then, so

@@ -142,7 +142,7 @@ func (c *Controller) serverNode() *cluster.Node {
 	node := c.node
 	s := &c.status
 	node.Pod, node.IP, node.Port, node.Shards = c.Settings.PodName, c.Settings.PodIP, c.Settings.AnnouncedPort(), len(c.desiredShards)
-	node.TLS, node.Leaving = c.Settings.Encrypts(), c.leaving.requested()
+	node.TLS, node.Leaving, node.Joining = c.Settings.Encrypts(), c.leaving.requested(), !observed.Joined
 	node.Exporting = c.moving.cancel != nil || observed.Asked < c.moving.ended
 	node.Master = s.Leader == c.Settings.PodName && observed.Master()
 	node.Ready = node.Master && observed.MinReplicas != mastership.Fenced && c.desired.MinReplicas != mastership.Fenced || observed.Linked()

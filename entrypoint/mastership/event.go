@@ -67,6 +67,7 @@ const (
 // Stop says that the pod was told to stop (SIGTERM).
 type Stop struct {
 	Deadline time.Duration // when the pod has to exit in any case; leave time for a snapshot
+	Delay    time.Duration // before a master hands over
 }
 
 // OtherShards tells a pod that has to stop whether other shards of its release go on.

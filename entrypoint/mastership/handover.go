@@ -98,6 +98,8 @@ func (m *Machine) handoverTarget() string {
 	best := m.bestSuccessor()
 	switch {
 	case best == nil:
+	case m.now < m.leaving.handOverAt:
+		m.wake(m.leaving.handOverAt)
 	case m.leaving.deadline > 0, m.reserve() && !best.state.Reserve:
 		return best.Name
 	case best.Name == m.config.Home && !best.state.Reserve && m.config.Failback > 0 && r.healthySince > 0:

@@ -9,6 +9,7 @@ import (
 type leaving struct {
 	deadline      time.Duration // 0: it was not told to stop
 	toldAt        time.Duration // when it was told to stop
+	handOverAt    time.Duration // see Stop.Delay
 	allowed       bool          // the master allows it to exit
 	exits         bool          // see State.Exits
 	unlistedSince time.Duration // since when no name of the release is in DNS; 0: one is
@@ -43,6 +44,7 @@ func (m *Machine) handleStop(e Stop) {
 	m.leaving.deadline, m.leaving.toldAt = max(e.Deadline, 1), m.now
 	// A pod without peers exits at once, and saves then if its persistence asks for it.
 	m.out.Snapshot = m.role == master && len(m.peers) > 0 && m.handoverTarget() == ""
+	m.leaving.handOverAt = m.now + e.Delay
 }
 
 func (m *Machine) stepLeaving() {

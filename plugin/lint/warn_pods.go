@@ -79,7 +79,7 @@ func otherArchitectures(s *settings) {
 		known := slices.ContainsFunc(slices.Collect(maps.Keys(written)), func(key string) bool {
 			return s.chart.Defaults.At(values.Path{role, key}) != nil || s.chart.Defaults.At(values.Path{key}) != nil
 		})
-		if known && (role == "cluster") != (architecture == "cluster") {
+		if known && (role == "cluster") != (architecture == "cluster") && !s.has("cluster.grow") {
 			s.says(role, "not used with architecture %s", architecture)
 		}
 	}
@@ -98,7 +98,7 @@ func budgetsWithTwoNumbers(s *settings) {
 // anyValue lists labels of pods whose values depend on the release or on the pod: any may match.
 var anyValue = []string{
 	"app.kubernetes.io/instance", "app.kubernetes.io/managed-by", "app.kubernetes.io/version", "apps.kubernetes.io/pod-index",
-	"controller-revision-hash", "helm-valkey.github.io/fullname", "helm-valkey.github.io/shard", "helm-valkey.github.io/write-endpoint", "helm.sh/chart", "statefulset.kubernetes.io/pod-name",
+	"controller-revision-hash", "helm-valkey.github.io/architecture", "helm-valkey.github.io/fullname", "helm-valkey.github.io/shard", "helm-valkey.github.io/write-endpoint", "helm.sh/chart", "statefulset.kubernetes.io/pod-name",
 }
 
 func emptyConstraints(s *settings) {

@@ -147,6 +147,9 @@ func Pods(objects []manifest.Object, now time.Time) []*Pod {
 		component := set.Label(ours.ComponentLabel)
 		for ordinal := range int(set.Number(1, "spec", "replicas")) {
 			p := &Pod{Name: fmt.Sprintf("%s-%d", set.Name(), ordinal), Component: component, Fullname: set.Label(ours.FullnameLabel), Group: strings.TrimSuffix(set.Name(), "-"+component)}
+			if set.Name() == p.Fullname+"-shard-0" && slices.ContainsFunc(objects, func(o manifest.Object) bool { return o.Kind() == "StatefulSet" && o.Name() == p.Fullname+"-master" }) {
+				p.Group = p.Fullname // the release grows into shards
+			}
 			if o, ok := found[p.Name]; ok {
 				p.describe(o, now)
 			} else {

@@ -1,7 +1,7 @@
 id: VK117
 title: A label that the chart sets itself
 check: |
-  {{- $reserved := list "app.kubernetes.io/component" "app.kubernetes.io/instance" "app.kubernetes.io/managed-by" "app.kubernetes.io/name" "app.kubernetes.io/version" "helm-valkey.github.io/fullname" "helm-valkey.github.io/shard" "helm-valkey.github.io/write-endpoint" "helm.sh/chart" }}
+  {{- $reserved := list "app.kubernetes.io/component" "app.kubernetes.io/instance" "app.kubernetes.io/managed-by" "app.kubernetes.io/name" "app.kubernetes.io/version" "helm-valkey.github.io/architecture" "helm-valkey.github.io/fullname" "helm-valkey.github.io/shard" "helm-valkey.github.io/write-endpoint" "helm.sh/chart" }}
   {{- $maps := dict "commonLabels" .Values.commonLabels }}
   {{- range $role := splitList "," (include "valkey.roles" .) }}
   {{- $values := get $.Values $role | default dict }}

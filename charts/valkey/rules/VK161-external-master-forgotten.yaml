@@ -6,7 +6,7 @@ check: |
   {{- if and (include "valkey.external" .) (not (dig "enabled" true $persistence)) }}
   externalMaster.host: without a volume the master's pod would not know after a restart that the release was promoted, and could follow the old server again
   {{- end }}
-fix: leave externalMaster out, if the old server is a cache whose data may go; or switch master.persistence.enabled on (with shards: cluster.persistence.enabled)
+fix: leave externalMaster out, if the old server is a cache whose data may go; or switch master.persistence.enabled on, or cluster.persistence.enabled
 doc: |
   When a release is promoted, the master's pod records this on its volume before it accepts
   the first write. Without that record, a restarted pod follows the old server again, and

@@ -4,8 +4,13 @@ check: |
   {{- if and .Old.location .New.location }}
   {{- $from := trimPrefix "helm-valkey.github.io/" .Old.location.type }}
   {{- $to := trimPrefix "helm-valkey.github.io/" .New.location.type }}
-  {{- if ne $from $to }}
+  {{- $grows := or (include "valkey.grows" .Old) (include "valkey.grows" .New) }}
+  {{- $pattern := $grows | empty | ternary "^$" "-(master|shard)$" }}
+  {{- if ne (regexReplaceAll $pattern $from "") (regexReplaceAll $pattern $to "") }}
   {{- $fix := "keep architecture, fullnameOverride, nameOverride and namespaceOverride; or install a second release, and copy the data there" }}
+  {{- if eq (trimSuffix "-master" $from) (trimSuffix "-shard" $to) }}
+  {{- $fix = "take the data along in two upgrades: first keep architecture, and set cluster.grow to true" }}
+  {{- end }}
   {{- include "valkey.finding" (list .Old.location "type"
     (printf "the data of this release is in %s, and would stay there: %s starts empty" $from $to)
     (printf "%s; %s" $fix (include "valkey.abandon" .Old.location))
@@ -18,7 +23,8 @@ doc: |
   remain, but no pod uses them.
 
   Each release has a Secret that names the StatefulSet with its data. Kubernetes refuses to change it, so such an upgrade
-  fails with Argo CD and Flux, too. Another number of shards is fine: their keys move.
+  fails with Argo CD and Flux, too. Another number of shards is fine: their keys move. So is
+  `architecture: cluster` after an upgrade with `cluster.grow`.
 bad:
   - |
     kind: Secret

@@ -100,7 +100,7 @@ the chart's objects by helm.sh/chart: .Chart.Name would be the alias that an umb
   "app.kubernetes.io/version" (include "valkey.version" .root)
 ) -}}
 {{- if include "valkey.writeEndpoint" . -}}
-{{- $own = include "valkey.writeEndpointLabels" .root | fromYaml | merge $own -}}
+{{- $own = include "valkey.writeEndpointLabels" .root | fromYaml | merge $own (dict "helm-valkey.github.io/architecture" .root.Values.architecture) -}}
 {{- end -}}
 {{- include "valkey.stringMap" (list $own .values.podLabels .root.Values.commonLabels) -}}
 {{- end -}}

@@ -7,6 +7,8 @@ Argo CD applies it first, and nothing else if that fails. The pods read it too: 
 goes on with the other objects, they don't start a new master while it names another place.
 
 To leave the data behind on purpose, delete the Secret: the next upgrade creates it again.
+
+While a release grows into shards, the Secret has another name. So the second upgrade can create the usual one anew.
 */}}
 
 {{/* valkey.location: the StatefulSet with the data; of a release with shards, how their names begin */}}
@@ -22,6 +24,7 @@ To leave the data behind on purpose, delete the Secret: the next upgrade creates
 
 {{/* valkey.locationSecret: dict "root" "namespace" */}}
 {{- define "valkey.locationSecret" -}}
+{{- $name := print (include "valkey.locationName" .root) (include "valkey.growing" .root | empty | ternary "" "-growing") -}}
 {{- $annotations := dict "kubernetes.io/description" "where the release's data is; delete it to leave the data behind" -}}
 {{- if eq .namespace .root.Release.Namespace -}}
 {{- /* Before all others. Argo CD prunes in reverse order, so a Secret that goes with another namespace must not have a wave. */ -}}
@@ -31,7 +34,7 @@ To leave the data behind on purpose, delete the Secret: the next upgrade creates
 apiVersion: v1
 kind: Secret
 metadata:
-  {{- include "valkey.metadata" (dict "root" .root "name" (include "valkey.locationName" .root) "namespace" .namespace "component" "data-location" "annotations" $annotations) | nindent 2 }}
+  {{- include "valkey.metadata" (dict "root" .root "name" $name "namespace" .namespace "component" "data-location" "annotations" $annotations) | nindent 2 }}
 type: {{ printf "helm-valkey.github.io/%s" (include "valkey.location" .root) | quote }}
 data:
   {{ include "valkey.locationName" .root | quote }}: {{ include "valkey.location" .root | b64enc | quote }}

@@ -107,6 +107,13 @@ true
 {{- end -}}
 {{- end -}}
 
+{{/* valkey.growing: `true` if the release has one master, and the pods of its future shards, or nothing */}}
+{{- define "valkey.growing" -}}
+{{- if and (.Values.cluster | default dict).grow (ne .Values.architecture "cluster") -}}
+true
+{{- end -}}
+{{- end -}}
+
 {{/* valkey.follows: dict "root" "role", and "shard": `true` if these pods are told of the server outside, or nothing */}}
 {{- define "valkey.follows" -}}
 {{- if or (eq .role "master") (and (eq .role "cluster") (eq (toString .shard) "0")) -}}

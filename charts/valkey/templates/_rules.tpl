@@ -61,10 +61,13 @@ strings. Nothing where Helm does not look into the cluster.
 {{- define "valkey.upgradeFindings" -}}
 {{- $old := dict -}}
 {{- $new := dict "location" (include "valkey.locationSecret" (dict "root" . "namespace" .Release.Namespace) | fromYaml) -}}
-{{- with lookup "v1" "Secret" .Release.Namespace (include "valkey.locationName" .) -}}
+{{- range $suffix := list "" "-growing" -}}
+{{- with lookup "v1" "Secret" $.Release.Namespace (print (include "valkey.locationName" $) $suffix) -}}
 {{- $_ := set $old "location" . -}}
 {{- end -}}
-{{- range $role := eq .Values.architecture "cluster" | ternary (list "cluster") (list "master" "replica" "sentinel") -}}
+{{- end -}}
+{{- $roles := include "valkey.growing" . | empty | ternary (list "master" "replica" "sentinel") (list "master" "replica" "cluster") -}}
+{{- range $role := eq .Values.architecture "cluster" | ternary (list "cluster") $roles -}}
 {{- $values := include "valkey.settings" (dict "root" $ "role" $role) | fromJson -}}
 {{- /* All shards change in the same way, so one of them will do. Some may have been deleted, to be recreated. */ -}}
 {{- range $shard := eq $role "cluster" | ternary (int ($.Values.cluster | default dict).shards | until) (list "") -}}

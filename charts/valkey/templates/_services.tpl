@@ -83,6 +83,9 @@ sessionAffinity: {{ . }}
 selector:
   {{- if $proxy }}
   {{- include "valkey.writeEndpointLabels" .root | nindent 2 }}
+  {{- if include "valkey.growing" .root }}
+  helm-valkey.github.io/architecture: replication
+  {{- end }}
   {{- else }}
   {{- include "valkey.roleSelectorLabels" (dict "root" .root "role" $pods) | nindent 2 }}
   {{- end }}

@@ -77,8 +77,8 @@ true
 {{- end -}}
 
 {{/*
-valkey.certificateNames: the names in the release's certificate, one a line. Those of Sentinels are
-always there, so that the certificate stays the same when they are switched on. localhost is for
+valkey.certificateNames: the names in the release's certificate, one a line. Those of Sentinels and shards are
+always there, so that the certificate stays the same when they are added. localhost is for
 `kubectl port-forward`.
 */}}
 {{- define "valkey.certificateNames" -}}
@@ -88,7 +88,7 @@ localhost
 {{- end }}
 {{- $namespace := include "valkey.namespace" . }}
 {{- $fullname := include "valkey.fullname" . }}
-{{- range $role := eq .Values.architecture "cluster" | ternary (list "master" "cluster") (list "master" "replica" "sentinel") }}
+{{- range $role := list "master" "replica" "sentinel" "cluster" }}
 {{- range $name := list $role (printf "%s-headless" $role) }}
 {{- $service := printf "%s-%s" $fullname $name }}
 {{- range $domain := list "" (printf ".%s" $namespace) (printf ".%s.svc" $namespace) (printf ".%s" (include "valkey.domain" $)) }}

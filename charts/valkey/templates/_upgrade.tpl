@@ -70,6 +70,13 @@ if there is no data, or you don't need it, run this first: {{ include "valkey.ku
 {{- if and .metadata.namespace $there (ne $there .metadata.namespace) }}; kubectl --namespace {{ $there }} delete secret {{ $secret }}{{ end }}
 {{- end -}}
 
+{{/* valkey.grows: .Old or .New → `true` if it has one master and the pods of its future shards, or nothing */}}
+{{- define "valkey.grows" -}}
+{{- if dig "location" "metadata" "name" "" . | hasSuffix "-data-location-growing" -}}
+true
+{{- end -}}
+{{- end -}}
+
 {{/* valkey.claim: a StatefulSet → the template of the claims for its data, as JSON */}}
 {{- define "valkey.claim" -}}
 {{- $claim := dict -}}

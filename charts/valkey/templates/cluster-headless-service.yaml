@@ -1,4 +1,5 @@
-{{- if and (not .Values.hibernate) (eq .Values.architecture "cluster") }}
+{{- define "valkey.shardHeadlessService" }}
+{{- if not .Values.hibernate }}
 {{- $values := include "valkey.settings" (dict "root" . "role" "cluster") | fromJson }}
 apiVersion: v1
 kind: Service
@@ -7,3 +8,5 @@ metadata:
 spec:
   {{- include "valkey.headlessService" (dict "root" . "role" "cluster" "values" $values) | nindent 2 }}
 {{- end }}
+{{- end }}
+{{- include "valkey.forShards" (list . "valkey.shardHeadlessService") }}

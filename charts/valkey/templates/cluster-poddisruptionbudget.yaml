@@ -1,5 +1,6 @@
+{{- define "valkey.shardDisruptionBudgets" }}
 {{- $values := include "valkey.settings" (dict "root" . "role" "cluster") | fromJson }}
-{{- if and (eq .Values.architecture "cluster") $values.pdb.create }}
+{{- if $values.pdb.create }}
 {{- range $shard := include "valkey.shards" . | splitList "," }}
 {{- $set := dict "root" $ "role" "cluster" "values" $values "shard" $shard }}
 ---
@@ -11,3 +12,5 @@ spec:
   {{- include "valkey.disruptionBudget" $set | nindent 2 }}
 {{- end }}
 {{- end }}
+{{- end }}
+{{- include "valkey.forShards" (list . "valkey.shardDisruptionBudgets") }}

@@ -1,4 +1,4 @@
-{{- if eq .Values.architecture "cluster" }}
+{{- define "valkey.shardStatefulSets" }}
 {{- $values := include "valkey.settings" (dict "root" . "role" "cluster") | fromJson }}
 {{- range $shard := include "valkey.shards" . | splitList "," }}
 {{- $set := dict "root" $ "role" "cluster" "values" $values "shard" $shard }}
@@ -11,3 +11,4 @@ spec:
   {{- include "valkey.statefulSet" $set | nindent 2 }}
 {{- end }}
 {{- end }}
+{{- include "valkey.forShards" (list . "valkey.shardStatefulSets") }}
