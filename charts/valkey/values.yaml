@@ -182,7 +182,7 @@ replica:
 
 # With `architecture: cluster`, instead of `master` and `replica`, which have no effect then.
 cluster:
-  # -- Number of shards, at least 3. Each has a master and its share of the keys
+  # -- Number of shards: 3 or more, or 1. Each has a master and its share of the keys
   shards: 3
   # -- Number of replicas in each shard. Changing it restarts no pod
   replicasPerShard: 1

@@ -29,6 +29,8 @@ const usage = `usage: entrypoint COMMAND
   promote [--timeout 60s] [--no-fence | --source-is-gone]
                        make this release the master in place of the external server that it follows:
                        that server first stops accepting writes, so that none is lost
+  check-shards [--watch 30s]
+                       find keys and commands of this release that would not work with shards
   repair [--set-aside] if the server can't load this pod's data, load the part before the damage.
                        With --set-aside, start without the damaged files, which are kept
   shrink --shards N --pods HOST,... [--port 9122] [--cluster-id NAMESPACE/RELEASE] [--release-key-file FILE]
@@ -55,7 +57,7 @@ func Run(ctx context.Context, args, environ []string, stdout, stderr io.Writer) 
 		return report(check(ctx, rest, environ), stderr)
 	case "status":
 		return report(status(ctx, rest, environ, stdout), stderr)
-	case "verify", "promote", "repair", "shrink", "backup":
+	case "verify", "promote", "check-shards", "repair", "shrink", "backup":
 		return report(runJob(args, environ), stderr)
 	case "version":
 		fmt.Fprintln(stdout, version)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/certs"
 	"github.com/helm-valkey/helm-valkey/entrypoint/clock"
+	"github.com/helm-valkey/helm-valkey/entrypoint/cluster/slot"
 	"github.com/helm-valkey/helm-valkey/entrypoint/engine"
 	"github.com/helm-valkey/helm-valkey/entrypoint/info"
 	"github.com/helm-valkey/helm-valkey/entrypoint/resp"
@@ -43,7 +44,7 @@ type SourceStatus struct {
 	HasData  bool
 	Guarded  bool // it refuses writes while it has too few replicas
 	Loading  bool
-	Cluster  bool
+	Cluster  bool // other masters have a part of the data
 	Release  engine.Release
 	Size
 }
@@ -60,6 +61,11 @@ func (s *Source) Status(ctx context.Context) (SourceStatus, error) {
 	}
 	state, err := read(info.Parse(text))
 	state.IP = s.conn.RemoteIP()
+	if state.Cluster {
+		text, _ = s.do(ctx, "CLUSTER", "INFO") // if the user may not ask that, it counts as one of several masters
+		cluster := info.Parse(text)
+		state.Cluster = cluster.Int("cluster_size") != 1 || cluster.Int("cluster_slots_assigned") != slot.Count
+	}
 	return state, err
 }
 

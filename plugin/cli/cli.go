@@ -83,6 +83,7 @@ func (a *app) root() *cobra.Command {
 		a.postRender(),
 		a.diffCheck(),
 		a.promote(),
+		a.checkShards(),
 		a.backup(),
 		a.resize(),
 		a.explain(),

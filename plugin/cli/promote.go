@@ -63,6 +63,11 @@ func (s streams) runPromote(ctx context.Context, release string, o promoteOption
 	if o.gone {
 		command = append(command, "--source-is-gone")
 	}
+	return s.runInFirstPod(ctx, release, command...)
+}
+
+// runInFirstPod runs a command in the first pod of a release, which prints its errors itself.
+func (s streams) runInFirstPod(ctx context.Context, release string, command ...string) (int, error) {
 	kubectl, err := driver.FindKubectl(os.Environ())
 	if err != nil {
 		return 0, err
@@ -100,10 +105,10 @@ func follower(objects []manifest.Object) (manifest.Object, bool) {
 			return o, true
 		}
 	}
-	if set, ok := ours.StatefulSet(objects, ours.Cluster); ok {
+	if set, ok := ours.StatefulSet(objects, ours.Master); ok {
 		return set, true
 	}
-	return ours.StatefulSet(objects, ours.Master)
+	return ours.StatefulSet(objects, ours.Cluster)
 }
 
 // leader returns the container of the master's first pod.

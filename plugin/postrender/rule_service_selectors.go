@@ -73,7 +73,7 @@ func servedBy(service manifest.Object, selected, pods []podSet) []string {
 	switch {
 	case role != ours.Master && role != ours.Replica && role != ours.Sentinel && role != ours.Cluster:
 		return nil
-	case number(pods, ours.Cluster) > 0:
+	case role == ours.Cluster, number(pods, ours.Cluster) > 0 && number(pods, ours.Master) == 0:
 		return []string{ours.Cluster}
 	case writes(service) && slices.ContainsFunc(selected, func(p podSet) bool { return p.targeted(service, proxyPort) }):
 		return []string{ours.Master, ours.Replica}

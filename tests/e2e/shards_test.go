@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/stretchr/testify/require"
+
 	"github.com/helm-valkey/helm-valkey/tests/e2e/cluster"
 )
 
@@ -14,10 +16,20 @@ import (
 func TestShards(t *testing.T) {
 	t.Parallel()
 	r := cluster.New(t, "shards", cluster.Helm4, cluster.Newest(t, "valkey"))
-	r.Install(values{"architecture": "cluster"})
-	r.WaitWell()
+	r.Install(nil)
 	larger := values{"architecture": "cluster", "persistence": values{"size": "9Gi"}}
 	life(t, r, []part{
+		{"one master grows into shards", func(t *testing.T, r *cluster.Release) {
+			stopped(r, func() {
+				require.Contains(t, r.CheckShards(), "Nothing of that would fail")
+				r.Upgrade(values{"cluster": values{"grow": true}})
+				r.WaitWell()
+				r.Upgrade(values{"architecture": "cluster", "cluster": values{"grow": true}})
+				r.WaitShare(2)
+			})
+			r.Upgrade(values{"architecture": "cluster"})
+			r.WaitWell()
+		}},
 		{"all StatefulSets are restarted at once", func(_ *testing.T, r *cluster.Release) {
 			through, direct := r.StartLoad(r.Clients("node2")), r.StartLoad(r.Direct(r.Clients("node1")))
 			through.WaitWrites(enoughWrites)
@@ -44,7 +56,7 @@ func TestShards(t *testing.T) {
 		}},
 		{"uninstalled", func(_ *testing.T, r *cluster.Release) {
 			r.Uninstall()
-			var claims []string
+			claims := []string{fmt.Sprintf("PersistentVolumeClaim data-%s-master-0", r.Fullname())}
 			for shard := range 4 {
 				for pod := range 2 {
 					claims = append(claims, fmt.Sprintf("PersistentVolumeClaim data-%s-shard-%d-%d", r.Fullname(), shard, pod))

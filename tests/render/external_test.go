@@ -30,6 +30,14 @@ func TestExternalMaster(t *testing.T) {
 		require.NotContains(t, environment(server(t, replica(t, all))), outside)
 		require.Empty(t, file(t, "externalMaster: {host: old}"))
 	})
+	t.Run("with shards", func(t *testing.T) {
+		all := rendering{values: "{architecture: cluster, externalMaster: {host: old, password: p}}"}.objects(t)
+		requireSound(t, all)
+		first := environment(server(t, shard(t, all, "0")))
+		require.Equal(t, []string{"old:6379", "true"}, []string{first[outside], first["ENTRYPOINT_FAILOVER"]})
+		require.NotEmpty(t, first["ENTRYPOINT_EXTERNAL_PASSWORD_FILE"])
+		require.NotContains(t, environment(server(t, shard(t, all, "1"))), outside)
+	})
 	t.Run("at an address", func(t *testing.T) {
 		all := rendering{values: `externalMaster: {host: "fd00::1", port: 7000}`}.objects(t)
 		require.Equal(t, "[fd00::1]:7000", environment(server(t, master(t, all)))[outside])

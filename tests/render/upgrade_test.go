@@ -89,6 +89,10 @@ func TestUpgradesThatLeaveDataBehind(t *testing.T) {
 		{"shards", "{}", "architecture: cluster", []string{"VK306"}},
 		{"shards after a server alone", "architecture: standalone", "architecture: cluster", []string{"VK306"}},
 		{"shards while the release hibernates", "hibernate: true", "architecture: cluster", []string{"VK306"}},
+		{"shards are prepared", "{}", "cluster: {grow: true}", nil},
+		{"prepared shards are removed", "cluster: {grow: true}", "{}", nil},
+		{"shards are prepared under another name", "{}", "{cluster: {grow: true}, fullnameOverride: shop}", []string{"VK306"}},
+		{"both steps to shards at once", "{}", "{architecture: cluster, cluster: {grow: true}}", []string{"VK306"}},
 		{"no shards", "architecture: cluster", "{}", []string{"VK306"}},
 		{"another name", "{}", "fullnameOverride: shop", []string{"VK306"}},
 		{"another name of the chart", "{}", "nameOverride: shop", []string{"VK306"}},
@@ -134,7 +138,7 @@ func TestUpgradesThatLeaveDataBehind(t *testing.T) {
 			var there, abandoned []runtime.Object
 			for _, o := range decode(t, old) {
 				there = append(there, o)
-				if o.GetName() != "rel-valkey-data-location" {
+				if !strings.HasPrefix(o.GetName(), "rel-valkey-data-location") {
 					abandoned = append(abandoned, o)
 				}
 			}

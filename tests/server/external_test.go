@@ -362,15 +362,20 @@ func TestExternalDoesNotReplaceData(t *testing.T) {
 // waitReason waits until the master's pod says why it is not ready.
 func waitReason(t *testing.T, r *release.Release, part string) {
 	t.Helper()
+	waitReasonOf(t, r.Master, part)
+}
+
+func waitReasonOf(t *testing.T, p *release.Pod, part string) {
+	t.Helper()
 	release.Eventually(t, release.Patience, "the reason", func() error {
-		status, err := r.Master.Status()
+		status, err := p.Status()
 		if err != nil {
 			return err
 		}
 		return mentions(status.Reason, part)
 	})
-	require.NoError(t, r.Master.Live())
-	require.NoError(t, r.Master.Unready())
+	require.NoError(t, p.Live())
+	require.NoError(t, p.Unready())
 }
 
 // What is wrong with the old server is said, and mending it is enough.

@@ -26,6 +26,8 @@ func Run(ctx context.Context, args, environ []string, stdout, stderr io.Writer) 
 		err = verify(ctx, rest, stdout)
 	case "promote":
 		err = promote(ctx, rest, environ, stdout)
+	case "check-shards":
+		err = checkShards(ctx, rest, environ, stdout)
 	case "repair":
 		err = repair(ctx, rest, environ, stdout)
 	case "shrink":

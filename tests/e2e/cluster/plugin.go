@@ -114,6 +114,14 @@ func (r *Release) Resize(size string) {
 	require.NoError(r.TB, err, said)
 }
 
+// CheckShards runs `helm valkey check-shards`, which has to succeed, and returns its output.
+func (r *Release) CheckShards() string {
+	r.TB.Helper()
+	said, err := r.tryPlugin("check-shards", r.Name, "--watch", "1s")
+	require.NoError(r.TB, err, said)
+	return said
+}
+
 // Backup runs `helm valkey backup`, and returns its output.
 func (r *Release) Backup() (string, error) {
 	r.TB.Helper()

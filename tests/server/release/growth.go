@@ -58,18 +58,23 @@ func (g *Growth) Cancel() {
 	g.Stop(g.New)
 }
 
-// Stop deletes the StatefulSets of some pods, and waits until these are gone.
+// BeginStop deletes the StatefulSets of some pods, and their Services.
+func (g *Growth) BeginStop(pods []*Pod) {
+	g.TB.Helper()
+	for _, p := range pods {
+		if g.Publish(p); p.Running() {
+			p.BeginTerminate()
+		}
+	}
+}
+
+// Stop is BeginStop, and waits until the pods are gone.
 func (g *Growth) Stop(pods []*Pod) {
 	g.TB.Helper()
-	running := slices.DeleteFunc(slices.Clone(pods), func(p *Pod) bool { return !p.Running() })
-	for _, p := range running {
-		g.Publish(p) // their Service is deleted, too
-		p.BeginTerminate()
-	}
-	for len(running) > 0 {
-		running[0].WaitExit()
-		running[0].Remove()
-		running = running[1:]
+	g.BeginStop(pods)
+	for _, p := range pods {
+		p.WaitExit()
+		p.Remove()
 	}
 }
 
