@@ -279,6 +279,44 @@ func TestShardsComeAndGo(t *testing.T) {
 	}
 }
 
+// TestGrowth takes 1 GB from one master with two replicas to three shards of two pods, while clients write.
+func TestGrowth(t *testing.T) {
+	cluster.StepBack(t)
+	r := cluster.New(t, "growth", cluster.Helm4, cluster.Newest(t, "valkey"))
+	step := func(architecture string, grow bool) values {
+		return values{"architecture": architecture, "cluster": values{"grow": grow}, "persistence": values{"size": "4Gi"}}
+	}
+	r.Install(step("replication", false))
+	r.Fill("filled", 10_000, 100_000)
+	const topic = "1 GB, one master to 3 shards"
+	timed := func(what string, do func()) {
+		began := time.Now()
+		do()
+		record(Figure{Topic: topic, What: what, Value: time.Since(began).Seconds(), Unit: "s", Runs: 1})
+	}
+	loads, begins := underLoad(r, waysToShards(r, r.Clients)[:1], func() {
+		timed("time of the first upgrade", func() { r.Upgrade(step("replication", true)) })
+		timed("time of the second upgrade, until the keys are spread", func() {
+			r.Upgrade(step("cluster", true))
+			r.WaitShare(1)
+			r.WaitShare(2)
+		})
+	})
+	ledger := loads[0].Stop()
+	at, gap := cluster.Gap(ledger, begins[0])
+	var kept losses
+	kept.add(r, ledger)
+	record(
+		Figure{Topic: topic, What: "longest gap without an acknowledged write", Value: ms(gap), Unit: "ms", Goal: "<= 250", Runs: 1},
+		Figure{Topic: topic, What: "lost", Value: float64(kept.lost), Unit: "writes", Goal: "0", Runs: 1},
+		Figure{Topic: topic, What: "failed", Value: float64(loads[0].Failures()), Unit: "commands", Goal: "0", Runs: 1},
+	)
+	t.Logf("longest gap after %s, errors %v", at.Round(time.Millisecond), ledger.Said)
+	found, err := r.CountFilled(r.Endpoint(cluster.Master), "filled", 10_000)
+	require.NoError(t, err)
+	require.Equal(t, 10_000, found)
+}
+
 // used is the time for which all pods' processes have used a CPU.
 func used(t *testing.T, r *release.Release) (entrypoints, servers time.Duration) {
 	t.Helper()
