@@ -303,10 +303,7 @@ func (c *Controller) machineStatus(l Observed) *mastership.Server {
 		return s
 	}
 	s.Master, s.LinkUp, s.Syncing = l.Master(), l.Linked(), l.Syncing() || l.SyncDropped
-	grows := c.grows()
-	if s.Barred = c.awaitsOldPods(); grows && l.Spoiled {
-		s.Barred, s.Syncing = true, true // a wrong copy has no position
-	}
+	s.Barred = c.awaitsOldPods() || c.unfit() != "" || c.awaitsExternal() && !c.Settings.IsHome()
 	s.Resynced, s.Flushed = l.Resynced, l.Flushed
 	s.History, s.Offset = l.Position()
 	if before := l.Forks(); len(before) > 0 {
@@ -314,7 +311,7 @@ func (c *Controller) machineStatus(l Observed) *mastership.Server {
 	}
 	s.Empty = !l.hasData
 	s.MinReplicas = l.MinReplicas
-	s.Reserve = c.prefersHandover(l.Status) || grows
+	s.Reserve = c.prefersHandover(l.Status) || c.grows()
 	if source := l.Source(); source != "" {
 		host, _, _ := net.SplitHostPort(source)
 		s.Source = c.registry.name(host)
@@ -401,7 +398,7 @@ func (c *Controller) setDesired(want mastership.Want) {
 		ready := master.Role == RoleMaster || master.Linked && copies(c.machine.Record().Members)
 		d.MasterAddress, d.MasterNode, d.MasterReady, d.MasterPosition = c.serverAddress(&master.Peer), master.node(), ready, master.Position
 		if c.isOld(d.Source) {
-			d.MasterNode, d.MasterReady = cluster.OldPodID(c.Settings.PodName), ready && c.misfit(master) == ""
+			d.MasterNode, d.MasterReady = cluster.OldPodID(c.Settings.PodName), ready && master.Size != nil // see unfit
 		}
 	}
 	if d.Role == mastership.External {

@@ -127,13 +127,19 @@ func (c *Controller) room() migrate.Room {
 	return room
 }
 
-// isolated reports whether this pod's server must not meet the others of the cluster. That is so in the first shard until its
-// master has replaced the external one, or the old pods. In a cluster, the replica of a replica would follow the external master itself.
-func (c *Controller) isolated() bool {
+// awaitsExternal reports whether this pod's shard follows an external master, or is to. Only its home pod may lead it then.
+func (c *Controller) awaitsExternal() bool {
 	if c.Settings.Role != settings.Shard {
 		return false
 	}
-	if m := c.machine.Record().Members; !m.Own && cmp.Or(c.Settings.External.Address, m.Source) != "" || c.grows() {
+	m := c.machine.Record().Members
+	return !m.Own && cmp.Or(c.Settings.External.Address, m.Source) != ""
+}
+
+// isolated reports whether this pod's server must not meet the others of the cluster. That is so in the first shard until its
+// master has replaced the external one, or the old pods. In a cluster, the replica of a replica would follow the external master itself.
+func (c *Controller) isolated() bool {
+	if c.awaitsExternal() || c.grows() {
 		return true
 	}
 	return c.view.FollowsPlaceholder() && !slices.ContainsFunc(c.shardNodes(), func(n cluster.Node) bool { return n.Master })

@@ -4,9 +4,9 @@ package controller
 
 import (
 	"slices"
+	"strings"
 	"time"
 
-	"github.com/helm-valkey/helm-valkey/entrypoint/cluster"
 	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
 	"github.com/helm-valkey/helm-valkey/entrypoint/migrate"
 	"github.com/helm-valkey/helm-valkey/entrypoint/peer"
@@ -23,7 +23,8 @@ const oldPodsGone = 10 * time.Second
 // growth is what a pod knows about that.
 type growth struct {
 	state  peer.Growth
-	joined bool          // this pod's server is in the cluster: there is no way back
+	known  bool          // this pod's server has said which others it knows
+	joined bool          // it is in the cluster: there is no way back
 	size   *migrate.Size // of an old pod's data
 }
 
@@ -32,14 +33,15 @@ func (c *Controller) inFirstShard() bool {
 	return c.Settings.Role == settings.Shard && c.Settings.MayGrow()
 }
 
-// isOld reports whether a pod with data is one of the old pods, for a pod of the first shard.
+// isOld reports whether a pod is in no shard, for a pod of the first shard.
 func (c *Controller) isOld(pod string) bool {
-	return c.inFirstShard() && cluster.Shard(pod) != c.Settings.Shard
+	return c.inFirstShard() && !strings.HasPrefix(pod, strings.TrimSuffix(c.Settings.Shard, "0"))
 }
 
 // updateGrowth handles a new status of the server.
 func (c *Controller) updateGrowth() {
 	g := &c.growth
+	g.known = g.known || len(c.view.Members) > 0
 	g.joined = g.joined || len(c.view.Members) > 2 // more than itself and a placeholder
 	if g.size = nil; g.state != peer.NotGrowing && !c.Settings.Sharded() {
 		size := migrate.SizeOf(c.observed.Info)
@@ -75,8 +77,15 @@ func (c *Controller) oldMembers() (pods []string) {
 	return pods
 }
 
-// ignoresOldPods reports whether the slots have begun to move. Old pods that come back with a rollback must not be elected then.
-func (c *Controller) ignoresOldPods() bool { return c.inFirstShard() && c.growth.joined }
+// ignoresOldPods reports whether the slots may have begun to move. Old pods that come back with a rollback must not be elected then.
+func (c *Controller) ignoresOldPods() bool {
+	return c.inFirstShard() && (c.growth.joined || !c.growth.known)
+}
+
+// ignores reports whether the messages of a pod must not reach the machine.
+func (c *Controller) ignores(p *Peer) bool {
+	return (p.Size != nil || c.growth.state != peer.NotGrowing && c.isOld(p.Name)) && c.ignoresOldPods()
+}
 
 // oldMaster reports whether the last master that this pod of the first shard knows is an old pod.
 func (c *Controller) oldMaster() bool {
@@ -106,27 +115,35 @@ func (c *Controller) handoverDelay() time.Duration {
 	return 0
 }
 
-// misfit returns why this pod can't copy the data of an old pod; "" if it can, or if that is no old pod.
-func (c *Controller) misfit(master *entry) string {
-	if master == nil || master.Size == nil || !c.inFirstShard() {
+// unfit returns why this pod can't have the data of the old master; "" if it can. It takes no part in elections then, so the master
+// removes it from the members. Otherwise writes and elections would wait for it.
+func (c *Controller) unfit() string {
+	if !c.grows() {
 		return ""
 	}
-	return master.Size.Misfit(c.room())
+	if c.observed.Spoiled {
+		return "the copy is wrong, most likely because a client has selected a database that the shards don't have: the server's log names the command. Stop that client, " + beginAgain
+	}
+	for _, name := range c.registry.sorted {
+		if e := c.registry.pods[name]; e.Size != nil && e.Role == RoleMaster && c.now-e.lastHeard < 2*mastership.LeaseTime && c.status.Leader != c.Settings.PodName {
+			if misfit := e.Size.Misfit(c.room()); misfit != "" {
+				return name + " can't be copied: " + misfit
+			}
+		}
+	}
+	return ""
 }
 
-// explainGrowth adds to the status what the release waits for, and returns whether an operator has to act.
+const beginAgain = "set cluster.grow to false, delete the volumes of the shards, and begin again"
+
+// explainGrowth adds to the status why the release can't grow, and reports whether that is so.
 func (c *Controller) explainGrowth(s *mastership.Status) (stuck bool) {
-	const again = "set cluster.grow to false, delete the volumes of the shards, and begin again"
-	switch misfit := c.misfit(c.registry.pods[s.Leader]); {
-	case c.ignoresOldPods() && c.growth.state == peer.Prepared:
-		s.Reason = "the shards have data of their own, and don't copy the old pods. If the release has grown already, set architecture to cluster again. If not, " + again
-	case !c.grows():
-		return false
-	case c.observed.Spoiled:
-		s.Reason = "the copy is wrong, most likely because a client has selected a database that the shards don't have: the server's log names the command. Stop that client, " + again
-	case misfit != "" && s.State == mastership.StateSyncing:
-		s.Reason = s.Leader + " can't be copied: " + misfit
-	case c.growth.state == peer.Switched && (c.awaitsOldPods() || c.oldMaster()) && s.Leader == "" && c.now-c.election.noMasterSince > oldPodsGone:
+	switch unfit := c.unfit(); {
+	case c.inFirstShard() && c.growth.joined && c.growth.state == peer.Prepared:
+		s.Reason = "the shards have data of their own, and don't copy the old pods. If the release has grown already, go to its revision with architecture cluster: helm rollback. If not, " + beginAgain
+	case unfit != "":
+		s.Reason = unfit
+	case c.grows() && c.growth.state == peer.Switched && (c.awaitsOldPods() || c.oldMaster()) && s.Leader == "" && c.now-c.election.noMasterSince > oldPodsGone:
 		s.Reason = "the old pods have not handed over, and their volume has the data. Set architecture to replication again"
 	default:
 		return false

@@ -90,7 +90,7 @@ const maxUnsent = 256
 
 // sendMessages sends messages. Those that depend on a record wait until that is saved.
 func (c *Controller) sendMessages(messages []mastership.Message) {
-	if c.leaving.withdrawn() {
+	if c.leaving.withdrawn() || len(messages) > 0 && c.unfit() != "" {
 		return
 	}
 	for _, m := range messages {
@@ -142,7 +142,7 @@ func (c *Controller) receive(l Envelope) {
 	if l.Sender.Name == "" || l.Sender.Name == c.Settings.PodName || c.registry.replaced(&l.Sender) {
 		return
 	}
-	if l.Sender.Size != nil && c.ignoresOldPods() {
+	if c.ignores(&l.Sender) {
 		return
 	}
 	if l.Replaced {
@@ -152,6 +152,9 @@ func (c *Controller) receive(l Envelope) {
 	c.registry.update(l.Sender)
 	c.backups = c.backups.Join(l.Sender.Backup)
 	c.Settings.Password.Learn(l.Sender.Passwords)
+	if c.unfit() != "" {
+		return
+	}
 	for i := range l.Messages {
 		c.step(&l.Messages[i])
 	}

@@ -109,6 +109,9 @@ func (d Directory) Survey(ctx context.Context) (Survey, error) {
 	}
 	if d.MayGrow {
 		names = append(names, others...)
+		if growth == Prepared {
+			witnesses = nil // they don't vote yet
+		}
 	}
 	all := slices.Concat(names, witnesses, d.Services, d.Previous)
 	found := make([]Host, len(all))

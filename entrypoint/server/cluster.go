@@ -123,6 +123,7 @@ func (w *watcher) promoteInCluster() bool {
 			return false // clients are redirected to it at once, so it must accept writes
 		}
 	}
+	w.isolation.placeholder = cluster.Placeholder{} // it needs a restart to follow that again
 	// If the cluster makes it a replica again, it must not lose its data by that.
 	g.replicates = g.replicates && !w.command(loginAs(acl.Nobody, acl.Nobody)...)
 	return w.acceptReplicas()

@@ -61,7 +61,9 @@ func TestRules(t *testing.T) {
 				requireRefused(t, r, values)
 			}
 			for _, values := range r.Good {
-				requireSound(t, rendering{values: values}.objects(t))
+				if all := (rendering{values: values}).objects(t); !strings.Contains(values, "grow: true") { // see TestGrowth
+					requireSound(t, all)
+				}
 			}
 		})
 	}

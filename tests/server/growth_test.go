@@ -28,6 +28,7 @@ func TestGrowth(t *testing.T) {
 	}
 	if !testing.Short() {
 		t.Run("cancelled", growthIsCancelled)
+		t.Run("the only old pod fails", growthOfASinglePod)
 		t.Run("too early", growthComesTooEarly)
 		t.Run("rolled back too late", growthIsRolledBackTooLate)
 		t.Run("back to one server", backToOneServer)
@@ -93,6 +94,20 @@ func growthIsCancelled(t *testing.T) {
 	ledger := load.Stop()
 	r.WaitSettled()
 	requireUnnoticed(t, r, ledger)
+}
+
+// The first shard takes over for a moment, hands back, and has to follow the same address again.
+func growthOfASinglePod(t *testing.T) {
+	r := release.Run(t, release.Options{Failover: "safe", Persistence: "aof", ProbeEvery: time.Second, Env: map[string]string{"GRACE_PERIOD": "50s"}})
+	g := prepared(r)
+	r.Isolate(release.Drop, r.Master)
+	r.Master.WaitState("fenced")
+	g.New[0].WaitState("master")
+	r.Heal()
+	r.Master.WaitState("master")
+	for _, p := range g.New[:2] {
+		p.WaitState("replica")
+	}
 }
 
 // The old pods are removed before any new one has started, as Argo CD may do. The shards must not begin without the data.

@@ -8,7 +8,7 @@ check: |
   {{- if and (include "valkey.grows" .Old) (hasSuffix "-shard" .New.location.type) (lt $ready (max 1 $pods)) }}
   {{- include "valkey.finding" (list $first "status.readyReplicas"
     (printf "%d of %d pods of the first shard have the data, and the old pods would be removed" $ready $pods)
-    "wait until they are ready. If that never happens, helm valkey status says why"
+    "wait until they are ready. If that never happens, helm valkey status says why. If the release has grown already and was rolled back, go to that revision with helm rollback"
   ) }}
   {{- else if and (hasSuffix "-shard" .Old.location.type) (include "valkey.grows" .New) (gt $ready 0) }}
   {{- include "valkey.finding" (list $first "status.readyReplicas"

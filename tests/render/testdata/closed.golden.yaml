@@ -737,7 +737,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"a785389f","volumeClaimTemplates":"8a127dfb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"a521f38f","volumeClaimTemplates":"8a127dfb"}'
 spec:
   replicas: 1
   serviceName: "rel-valkey-master-headless"
@@ -761,6 +761,7 @@ spec:
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: valkey
         app.kubernetes.io/version: "9.1"
+        helm-valkey.github.io/architecture: replication
         helm-valkey.github.io/fullname: rel-valkey
         helm-valkey.github.io/write-endpoint: "true"
       annotations:
@@ -1094,7 +1095,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"4af3a470","volumeClaimTemplates":"12ae32cb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"61274cf0","volumeClaimTemplates":"12ae32cb"}'
 spec:
   replicas: 2
   serviceName: "rel-valkey-replica-headless"
@@ -1118,6 +1119,7 @@ spec:
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: valkey
         app.kubernetes.io/version: "9.1"
+        helm-valkey.github.io/architecture: replication
         helm-valkey.github.io/fullname: rel-valkey
         helm-valkey.github.io/write-endpoint: "true"
       annotations:

@@ -293,23 +293,7 @@ metadata:
     kubernetes.io/service-account.name: rel-valkey-key
 type: kubernetes.io/service-account-token
 ---
-# Source: valkey/templates/common-configmap.yaml
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: "rel-valkey-common"
-  namespace: "space"
-  labels:
-    app.kubernetes.io/instance: rel
-    app.kubernetes.io/managed-by: Helm
-    app.kubernetes.io/name: valkey
-    app.kubernetes.io/version: "9.1"
-    helm-valkey.github.io/fullname: rel-valkey
-    helm.sh/chart: valkey-0.1.0
-data:
-  valkey.conf: ""
----
-# Source: valkey/templates/topology-configmap.yaml
+# Source: valkey/templates/cluster-configmap.yaml
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -333,6 +317,22 @@ data:
     rel-valkey-shard-2-0.rel-valkey-cluster-headless.space.svc.cluster.local
     rel-valkey-shard-2-1.rel-valkey-cluster-headless.space.svc.cluster.local
     rel-valkey-shard-2-2.rel-valkey-cluster-headless.space.svc.cluster.local
+---
+# Source: valkey/templates/common-configmap.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: "rel-valkey-common"
+  namespace: "space"
+  labels:
+    app.kubernetes.io/instance: rel
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: valkey
+    app.kubernetes.io/version: "9.1"
+    helm-valkey.github.io/fullname: rel-valkey
+    helm.sh/chart: valkey-0.1.0
+data:
+  valkey.conf: ""
 ---
 # Source: valkey/templates/cluster-headless-service.yaml
 apiVersion: v1
@@ -482,7 +482,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"c1e868db","serviceName":"22ba8f57","template":"b6279ba4","volumeClaimTemplates":"ec5f584d"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"c1e868db","serviceName":"22ba8f57","template":"da9d3b32","volumeClaimTemplates":"ec5f584d"}'
 spec:
   replicas: 3
   serviceName: "rel-valkey-cluster-headless"
@@ -507,6 +507,7 @@ spec:
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: valkey
         app.kubernetes.io/version: "9.1"
+        helm-valkey.github.io/architecture: cluster
         helm-valkey.github.io/fullname: rel-valkey
         helm-valkey.github.io/shard: "0"
         helm-valkey.github.io/write-endpoint: "true"
@@ -841,7 +842,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"f2640453","serviceName":"22ba8f57","template":"e6cfcd82","volumeClaimTemplates":"ac8adfe4"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"f2640453","serviceName":"22ba8f57","template":"8a10f74a","volumeClaimTemplates":"ac8adfe4"}'
 spec:
   replicas: 3
   serviceName: "rel-valkey-cluster-headless"
@@ -866,6 +867,7 @@ spec:
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: valkey
         app.kubernetes.io/version: "9.1"
+        helm-valkey.github.io/architecture: cluster
         helm-valkey.github.io/fullname: rel-valkey
         helm-valkey.github.io/shard: "1"
         helm-valkey.github.io/write-endpoint: "true"
@@ -1200,7 +1202,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"90ddbb3f","serviceName":"22ba8f57","template":"dd1c546f","volumeClaimTemplates":"eb0dfa6e"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"90ddbb3f","serviceName":"22ba8f57","template":"f5a899ae","volumeClaimTemplates":"eb0dfa6e"}'
 spec:
   replicas: 3
   serviceName: "rel-valkey-cluster-headless"
@@ -1225,6 +1227,7 @@ spec:
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: valkey
         app.kubernetes.io/version: "9.1"
+        helm-valkey.github.io/architecture: cluster
         helm-valkey.github.io/fullname: rel-valkey
         helm-valkey.github.io/shard: "2"
         helm-valkey.github.io/write-endpoint: "true"
@@ -1585,6 +1588,30 @@ spec:
     - '*.rel-valkey-master-headless.space.svc'
     - rel-valkey-master-headless.space.svc.cluster.local
     - '*.rel-valkey-master-headless.space.svc.cluster.local'
+    - rel-valkey-replica
+    - rel-valkey-replica.space
+    - rel-valkey-replica.space.svc
+    - rel-valkey-replica.space.svc.cluster.local
+    - rel-valkey-replica-headless
+    - '*.rel-valkey-replica-headless'
+    - rel-valkey-replica-headless.space
+    - '*.rel-valkey-replica-headless.space'
+    - rel-valkey-replica-headless.space.svc
+    - '*.rel-valkey-replica-headless.space.svc'
+    - rel-valkey-replica-headless.space.svc.cluster.local
+    - '*.rel-valkey-replica-headless.space.svc.cluster.local'
+    - rel-valkey-sentinel
+    - rel-valkey-sentinel.space
+    - rel-valkey-sentinel.space.svc
+    - rel-valkey-sentinel.space.svc.cluster.local
+    - rel-valkey-sentinel-headless
+    - '*.rel-valkey-sentinel-headless'
+    - rel-valkey-sentinel-headless.space
+    - '*.rel-valkey-sentinel-headless.space'
+    - rel-valkey-sentinel-headless.space.svc
+    - '*.rel-valkey-sentinel-headless.space.svc'
+    - rel-valkey-sentinel-headless.space.svc.cluster.local
+    - '*.rel-valkey-sentinel-headless.space.svc.cluster.local'
     - rel-valkey-cluster
     - rel-valkey-cluster.space
     - rel-valkey-cluster.space.svc

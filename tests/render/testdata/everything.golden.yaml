@@ -563,7 +563,7 @@ metadata:
     "true": "true"
   annotations:
     cost-center: "1000000"
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"5e533f1d","serviceName":"5f3425e4","template":"cc33309a","volumeClaimTemplates":"2f6170b8"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"5e533f1d","serviceName":"5f3425e4","template":"f88b1ea0","volumeClaimTemplates":"2f6170b8"}'
     statefulset: "1"
 spec:
   replicas: 1
@@ -590,6 +590,7 @@ spec:
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: kv
         app.kubernetes.io/version: 9.1.2
+        helm-valkey.github.io/architecture: replication
         helm-valkey.github.io/fullname: kv-everything
         helm-valkey.github.io/write-endpoint: "true"
         pod: "1"
@@ -954,7 +955,7 @@ metadata:
     "true": "true"
   annotations:
     cost-center: "1000000"
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a422bdd3","serviceName":"b6e9b353","template":"16887ba7","volumeClaimTemplates":"12ae32cb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a422bdd3","serviceName":"b6e9b353","template":"504c3dbb","volumeClaimTemplates":"12ae32cb"}'
     statefulset: "1"
 spec:
   replicas: 2
@@ -981,6 +982,7 @@ spec:
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: kv
         app.kubernetes.io/version: 9.1.2
+        helm-valkey.github.io/architecture: replication
         helm-valkey.github.io/fullname: kv-everything
         helm-valkey.github.io/write-endpoint: "true"
         pod: "1"

@@ -499,7 +499,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"a0232dba","volumeClaimTemplates":"12ae32cb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"2c92052b","volumeClaimTemplates":"12ae32cb"}'
 spec:
   replicas: 1
   serviceName: "rel-valkey-master-headless"
@@ -523,6 +523,7 @@ spec:
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: valkey
         app.kubernetes.io/version: "9.1"
+        helm-valkey.github.io/architecture: replication
         helm-valkey.github.io/fullname: rel-valkey
         helm-valkey.github.io/write-endpoint: "true"
       annotations:
@@ -833,7 +834,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"449f736f","volumeClaimTemplates":"12ae32cb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"9ffa441f","volumeClaimTemplates":"12ae32cb"}'
 spec:
   replicas: 2
   serviceName: "rel-valkey-replica-headless"
@@ -857,6 +858,7 @@ spec:
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: valkey
         app.kubernetes.io/version: "9.1"
+        helm-valkey.github.io/architecture: replication
         helm-valkey.github.io/fullname: rel-valkey
         helm-valkey.github.io/write-endpoint: "true"
       annotations:

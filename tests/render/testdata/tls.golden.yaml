@@ -625,7 +625,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"c5467512","volumeClaimTemplates":"8a127dfb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"e59532c3","volumeClaimTemplates":"8a127dfb"}'
 spec:
   replicas: 1
   serviceName: "rel-valkey-master-headless"
@@ -649,6 +649,7 @@ spec:
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: valkey
         app.kubernetes.io/version: "9.1"
+        helm-valkey.github.io/architecture: replication
         helm-valkey.github.io/fullname: rel-valkey
         helm-valkey.github.io/write-endpoint: "true"
       annotations:
@@ -1023,7 +1024,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"3bae7c6e","volumeClaimTemplates":"12ae32cb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"83893215","volumeClaimTemplates":"12ae32cb"}'
 spec:
   replicas: 2
   serviceName: "rel-valkey-replica-headless"
@@ -1047,6 +1048,7 @@ spec:
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: valkey
         app.kubernetes.io/version: "9.1"
+        helm-valkey.github.io/architecture: replication
         helm-valkey.github.io/fullname: rel-valkey
         helm-valkey.github.io/write-endpoint: "true"
       annotations:
@@ -1920,6 +1922,18 @@ spec:
     - '*.rel-valkey-sentinel-headless.space.svc'
     - rel-valkey-sentinel-headless.space.svc.cluster.local
     - '*.rel-valkey-sentinel-headless.space.svc.cluster.local'
+    - rel-valkey-cluster
+    - rel-valkey-cluster.space
+    - rel-valkey-cluster.space.svc
+    - rel-valkey-cluster.space.svc.cluster.local
+    - rel-valkey-cluster-headless
+    - '*.rel-valkey-cluster-headless'
+    - rel-valkey-cluster-headless.space
+    - '*.rel-valkey-cluster-headless.space'
+    - rel-valkey-cluster-headless.space.svc
+    - '*.rel-valkey-cluster-headless.space.svc'
+    - rel-valkey-cluster-headless.space.svc.cluster.local
+    - '*.rel-valkey-cluster-headless.space.svc.cluster.local'
     - sessions.example.org
   ipAddresses:
     - 127.0.0.1

@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// Growth takes a release with one master to three shards of two pods, as two upgrades with cluster.grow do. The release has two
-// replicas, and a network of its own.
+// Growth takes a release with one master to three shards of two pods, as two upgrades with cluster.grow do. The release has a
+// network of its own.
 type Growth struct {
 	*Release
 	Old, New []*Pod
@@ -46,7 +46,7 @@ func (g *Growth) Switch() {
 func (g *Growth) SwitchBack() {
 	g.mu.Lock()
 	g.Masters, g.Replicas, g.aside, g.Master = g.Old[:1], g.Old[1:], g.New, g.Old[0]
-	g.Options.Shards, g.Options.Replicas = 0, 2
+	g.Options.Shards, g.Options.Replicas = 0, len(g.Old)-1
 	g.mu.Unlock()
 	g.write("growth", hostsOf(g.New[:2]))
 	g.write(shardsTopology+"/growth", hostsOf(g.Old))
