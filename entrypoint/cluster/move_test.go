@@ -42,6 +42,7 @@ func TestNextMove(t *testing.T) {
 		{"a replica of the new shard isn't in sync", grown, func(s *scene) { s.node("a-3-1").Ready = false }, "", ""},
 		{"the master has no lease", grown, func(s *scene) { s.node("a-1-0").Ready = false }, "", ""},
 		{"a pod of the new shard has to stop", grown, func(s *scene) { s.node("a-3-0").Leaving = true }, "", ""},
+		{"the server of the new shard refuses all keys yet", grown, func(s *scene) { s.node("a-3-0").Joining = true }, "", ""},
 		{"its replica does not reach a master", grown, func(s *scene) { s.node("a-1-1").Lost = map[string]slot.Set{"a-2": slot.All()} }, "", ""},
 		{"a replica elsewhere isn't in sync", grown, func(s *scene) { s.node("a-2-1").Ready = false }, "a-3-0", "9558-10922"},
 		{"the master that it replaced has not heard of that", grown, func(s *scene) { s.node("a-1-1").Slots = slots(t, "5462-10922") }, "", ""},

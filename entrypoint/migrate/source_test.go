@@ -30,6 +30,7 @@ func TestState(t *testing.T) {
 			want := tt.want
 			want.Replid, want.Offset, want.Changes = "abc", 42, "3 9"
 			want.Release = engine.Release{Engine: engine.Redis, Major: 7, Minor: 0, Patch: 15}
+			want.Size = got.Size // see TestMisfit
 			require.Equal(t, want, got)
 			problem := got.Problem(engine.Release{Engine: engine.Valkey, Major: 9, Minor: 1})
 			require.Contains(t, problem, tt.problem)
