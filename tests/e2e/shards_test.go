@@ -23,7 +23,6 @@ func TestShards(t *testing.T) {
 			stopped(r, func() {
 				require.Contains(t, r.CheckShards(), "Nothing of that would fail")
 				r.Upgrade(values{"cluster": values{"grow": true}})
-				r.WaitWell()
 				r.Upgrade(values{"architecture": "cluster", "cluster": values{"grow": true}})
 				r.WaitShare(2)
 			})

@@ -20,6 +20,10 @@ func (r *Release) WaitReady() {
 		r.waitSharded()
 		return
 	}
+	if shards, _ := r.Values["cluster"].(map[string]any); shards["grow"] == true {
+		r.WaitWell() // the other shards have masters, too
+		return
+	}
 	Eventually(r.TB, "a release that is ready and in sync", func() error {
 		for _, role := range sets {
 			if err := r.rolledOut(role); err != nil {
