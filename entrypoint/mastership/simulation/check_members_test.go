@@ -87,8 +87,14 @@ func (o *checker) checkRemoval(t *term, removed mastership.Member, next *masters
 	if !removed.Data || !exists(removed) || !w.survives(write) || !h.within(write, o.server.data) {
 		return
 	}
-	others, _ := countData(next, func(e mastership.Member) bool { return e.Pod != o.name && exists(e) })
-	have, _ := countData(next, func(e mastership.Member) bool { return e.Pod != o.name && w.checkerOf(e.ID).hasHeld(write) })
+	holds := func(e mastership.Member) bool { return e.Pod != o.name && w.checkerOf(e.ID).hasHeld(write) }
+	// A pod that has ended after the operator removed it will never get the write.
+	mayHold := func(e mastership.Member) bool {
+		p := w.latestOf(e.Pod)
+		return e.Pod != o.name && exists(e) && (p.alive || w.expected&(1<<p.slot) != 0 || holds(e))
+	}
+	others, _ := countData(next, mayHold)
+	have, _ := countData(next, holds)
 	if have < min(next.Confirm, others) && w.checkerOf(removed.ID).hasHeld(write) {
 		o.violates("removes %s, and leaves confirmed write %d on %d replicas (invariant 8)", removed.Pod, write, have)
 	}

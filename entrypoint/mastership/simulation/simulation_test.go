@@ -89,7 +89,7 @@ var plans = append([]*plan{
 		}
 		return &deletion{}
 	}},
-	{name: "any faults while the number of pods changes", stream: 11, share: 10, kept: []uint64{937, 909434076077, 102687962782}, draw: func(w *world) scenario {
+	{name: "any faults while the number of pods changes", stream: 11, share: 10, kept: []uint64{937, 909434076077, 102687962782, 976179935715}, draw: func(w *world) scenario {
 		if w.failover = w.chance(90); !w.failover {
 			w.confirm = 0 // without that many replicas, the server would refuse writes, as the user asked
 		}
