@@ -123,9 +123,10 @@ func replicaIsDetached(t *testing.T) {
 	r := release.Run(t, sharded(1))
 	replica := r.Shard(0)[1]
 	require.NotEqual(t, replica, r.LeaderOf(0))
+	password := replica.Do("CONFIG", "GET", "masterauth").Array[1].Str
 	r.Isolate("tcp dport 9122 drop", replica) // the servers go on talking to each other
 	replica.WaitState("waiting")
-	replica.Do("CONFIG", "SET", "masteruser", acl.Replication)
+	replica.Do("CONFIG", "SET", "masteruser", acl.Replication, "masterauth", password)
 	release.Eventually(t, 10*time.Second, "a server that logs in as nobody", func() error {
 		if now := replica.Do("CONFIG", "GET", "masteruser").Array[1].Str; now != acl.Nobody {
 			return errors.New(now)
