@@ -64,7 +64,7 @@ generate:
 	go -C ci run ./tools lint
 	go run ./schema/generate
 	go run ./schema/rules
-	$(CACHE)/bin/helm-docs --chart-search-root charts/valkey
+	$(CACHE)/bin/helm-docs --chart-search-root charts/valkey --sort-values-order file
 
 clean:
 	rm -rf bin dist plugin/bin

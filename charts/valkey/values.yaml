@@ -1,68 +1,240 @@
-# Values of the valkey chart.
-#
-# Every key is checked against values.schema.json, and a misspelt one is refused. Comments that start
-# with "# --" are the chart's documentation: `make generate` copies them to README.md and
-# values.schema.json.
+# Values of the valkey chart. The common ones come first, the rest under "Less common values".
+# Unknown keys are refused: `helm valkey lint` shows the line and the fix.
+# `make generate` copies the comments that start with "# --" to README.md and values.schema.json.
 
-### Server
-# -- `replication` (a master with replicas), `standalone` (one server) or `cluster` (the keys are
-# spread over several masters, each with replicas)
+### Common values ######################################################################################################
+
+# -- `replication` (a master with replicas), `standalone` (one server) or `cluster` (shards, each with replicas)
 architecture: replication
-image:
-  # -- Registry of the server's image
-  registry: docker.io
-  # -- Repository of the server's image, such as `valkey/valkey` or `library/redis`
-  repository: valkey/valkey
-  # -- Tag of the server's image. Empty: the chart's appVersion, a release of Valkey
-  tag: ""
-  # -- Digest of the server's image (`sha256:…`). It takes precedence over the tag
-  digest: ""
-  # -- When to pull the server's image: `Always`, `IfNotPresent` or `Never`
-  pullPolicy: IfNotPresent
-  # -- Names of image pull Secrets, also for the entrypoint's image
-  pullSecrets: []
-# -- Which server is in the image: `auto` (detect it), `valkey` or `redis`
-engine: auto
-# -- Stop all pods and keep their volumes, until this is `false` again. Refused if the data is only in memory
-hibernate: false
 
-### Access
+# -- The server's image: Valkey, or Redis (`repository: library/redis`). An empty `tag` means the chart's appVersion.
+# A `digest` takes precedence over it. `pullSecrets` are for the entrypoint's image too
+image:
+  registry: docker.io
+  repository: valkey/valkey
+  tag: ""
+  digest: ""
+  pullPolicy: IfNotPresent
+  pullSecrets: []
+
 auth:
   # -- Require a password from clients
   enabled: true
-  # -- The password. Empty: one is generated at the first installation and kept. Argo CD and
-  # `helm template` can't keep it: set this or `auth.existingSecret` there
+  # -- The password. Empty: one is generated and kept. With Argo CD or `helm template`, set this or `existingSecret`
   password: ""
-  # -- Your own Secret with the password (may be a template). Running pods take changes over
+  # -- Your own Secret with the password (may be a template). Running pods pick up changes
   existingSecret: ""
   # -- Key of the password in the Secret
   existingSecretPasswordKey: valkey-password
   rotation:
-    # -- After a change of the password: how long the one before stays valid. `0s` ends a leaked one at
-    # once, and closes the connections that use it
+    # -- How long the old password stays valid after a change. `0s` revokes it at once, and closes its connections
     overlap: 1h
-  # -- By default, the pods know each other by the token of a service account that has no rights. Where such
-  # tokens are not allowed: your own Secret with a random text, under the key `token` (may be a template)
-  existingKeySecret: ""
   acl:
-    # -- Users besides `default`, or other rights for `default`: see
-    # [docs/users.md](https://github.com/helm-valkey/helm-valkey/blob/main/docs/users.md)
+    # -- More [users](https://github.com/helm-valkey/helm-valkey/blob/main/docs/users.md), or other rights for `default`
     users: []
-    # -- Secret with the passwords of these users, and maybe an ACL file (may be a template)
+    # -- Secret with the passwords of these users, and optionally an ACL file (may be a template)
     existingSecret: ""
     # -- Key of that ACL file
     existingSecretACLKey: users.acl
+  # -- Pods authenticate to each other with the token of a service account without rights. Where such tokens are not
+  # allowed: your own Secret with a random text under the key `token` (may be a template)
+  existingKeySecret: ""
 
+# -- Resources of the server's container. Empty: requests of 100m CPU and 256Mi. A memory limit also sets `maxmemory`
+resources: {}
+# -- Lines of valkey.conf for master and replicas. Directives that the chart sets itself are refused
+commonConfiguration: ""
+# -- What is written to disk: `aof` (every write, synced once a second), `rdb` (snapshots) or `none`.
+# `master.persistenceMode` and `replica.persistenceMode` override it. Replicas without volumes have `none`
+persistenceMode: aof
+
+# -- The volume claims (merged). Also takes `labels`, `annotations` and `selector`, which can't be changed later.
+# Pods without a claim get an `emptyDir` with `sizeLimit` and `medium`
+persistence:
+  # -- Size of each volume
+  size: 8Gi
+  # -- Storage class. `-`: none. Empty: `global.defaultStorageClass`, or the cluster's default
+  storageClass: ""
+  # -- Access modes of the claims
+  accessModes: [ReadWriteOnce]
+  # -- Size limit of the `emptyDir`. Empty: none
+  sizeLimit: 8Gi
+
+# The pod that starts as master. Settings for all pods, such as `resources`, can also be set for one role: under
+# `master`, `replica`, `cluster` or `sentinel`. They replace the general ones, or add to them where it says "merged".
+master:
+  # -- Whether the data is on a volume. Also takes `existingClaim` (for one pod; may be a template) and `dataSource`
+  persistence: {enabled: true}
+  # -- Configuration of these pods, read after `commonConfiguration`
+  configuration: ""
+  service:
+    # -- `proxy`: clients reach the current master through any pod, and don't notice restarts. `direct`: clients connect
+    # to the first master pod; no failover, and no writes while it restarts. Standalone is always `direct`
+    routing: proxy
+  # -- Whether this pod becomes master again after a failover or restart: `auto` or `never`. Always `never` with
+  # several such pods, and with failover but no volume
+  failback: auto
+  # -- Number of pods with these settings. Only one of them is master at a time. More than 1 needs `sentinel.enabled`
+  replicaCount: 1
+
+replica:
+  # -- Number of replicas. Changing it restarts no pod
+  replicaCount: 2
+  # -- As `master.persistence`. Off by default, because a new replica copies the data from the master
+  persistence: {enabled: false}
+  # -- Configuration of these pods, read after `commonConfiguration`
+  configuration: ""
+  # -- Make a replica master only while no `master` pod has the data
+  lastResort: false
+  autoscaling:
+    # -- Create a HorizontalPodAutoscaler, which scales between `replica.replicaCount` and `maxReplicas`
+    enabled: false
+    # -- Maximum number of replicas
+    maxReplicas: 5
+    # -- (int) Target CPU usage of each replica, in percent of its request
+    targetCPU: ""
+    # -- (int) Target operations per second of each replica. Needs `valkey_ops_per_second` in the custom metrics API
+    targetOperations: ""
+
+# Sentinels run in their own pods. You only need them for clients that ask Sentinels for the master.
+sentinel:
+  # -- Run Sentinels. Needs failover and a second server. With only two servers, the Sentinel pods vote too
+  enabled: false
+  # -- Name of the master that clients ask for
+  masterSet: mymaster
+  # -- Number of Sentinels
+  replicaCount: 3
+  # -- How many Sentinels `SENTINEL CKQUORUM` asks for. 0: a majority
+  quorum: 0
+  # -- Give clients host names instead of IP addresses, for clients that check certificates or remember addresses
+  announceHostnames: false
+  # -- Milliseconds without an answer until Sentinels report a server as down, at least 1500
+  downAfterMilliseconds: 1500
+  # -- Resources of Sentinel's container. Empty: requests of 20m CPU and 32Mi
+  resources: {}
+  # -- Volumes for the Sentinels' state. Without one, a new Sentinel learns it from the others
+  persistence: {enabled: false, size: 64Mi, sizeLimit: 64Mi}
+
+# -- The Services for clients (merged): `master.service` for writes, `replica.service` for reads, `sentinel.service`
+# and `cluster.service`. Also takes these fields of a Service: `labels`, `clusterIP`, `loadBalancerIP`,
+# `loadBalancerClass`, `loadBalancerSourceRanges`, `externalTrafficPolicy`, `internalTrafficPolicy`,
+# `trafficDistribution`, `sessionAffinity`, `ipFamilyPolicy` and `ipFamilies`
+service:
+  # -- `ClusterIP`, `NodePort` or `LoadBalancer`. For clients outside the cluster, set only `master.service.type`
+  type: ClusterIP
+  # -- Ports of the Services
+  ports: {valkey: 6379, sentinel: 26379}
+  # -- Fixed node ports. Each Service needs its own, as in `master.service.nodePorts.valkey`
+  nodePorts: {valkey: "", sentinel: ""}
+  # -- Annotations of the Services
+  annotations: {}
+  # -- Annotations of the headless Services, which give the pods their host names
+  headless: {annotations: {}}
+
+metrics:
+  # -- Create a Service for the metrics, and let Prometheus through the NetworkPolicy
+  enabled: false
+  # -- A ServiceMonitor. Prometheus finds it by `labels`. Also takes `namespace`, `annotations`, `scrapeTimeout`,
+  # `jobLabel`, `honorLabels`, `targetLabels`, `relabelings`, `metricRelabelings` and `sampleLimit`
+  serviceMonitor:
+    enabled: false
+    labels: {}
+    interval: ""
+    podTargetLabels: [app.kubernetes.io/component]
+  # -- A PodMonitor instead. It has the settings of the ServiceMonitor, unless you set them here
+  podMonitor: {enabled: false}
+  prometheusRule:
+    # -- Create [alerts with runbooks](https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#alerts)
+    enabled: false
+    # -- Namespace of the PrometheusRule. Empty: the release's namespace
+    namespace: ""
+    # -- Labels by which Prometheus finds it
+    labels: {}
+    # -- When to alert: memory as a fraction of `maxmemory`, days until a certificate expires, hours since a backup
+    thresholds: {memory: 0.9, certificateDays: 7, backupHours: 48}
+    # -- Names of alerts to disable, such as `ValkeyRestarted`
+    disabled: []
+    # -- More rules
+    rules: []
+  # -- A ConfigMap with a dashboard. Grafana's sidecar finds it by `labels`. Also takes `namespace` and `annotations`
+  dashboard: {enabled: false, labels: {grafana_dashboard: "1"}}
+  # -- The metrics Service. Also takes `labels`, `annotations`, `ipFamilyPolicy` and `ipFamilies`
+  service: {ports: {http: 9121}}
+  # -- Also export the metrics under redis_exporter's names, for existing dashboards and alerts
+  redisExporterNames: false
+
+# -- Labels of the nodes that may run the pods
+nodeSelector: {}
+# -- Taints that the pods tolerate
+tolerations: []
+# -- Keep the pods of a release or shard on different nodes: `soft`, `hard` or empty (off)
+podAntiAffinityPreset: soft
+# -- Affinity, instead of the preset. A `podAntiAffinity` term without `labelSelector` selects the release or shard
+affinity: {}
+# -- Priority class of the pods
+priorityClassName: ""
+# -- Labels of the pods (merged)
+podLabels: {}
+# -- Annotations of the pods (merged)
+podAnnotations: {}
+# -- Replaces `<release>-<chart>` in the names of all objects
+fullnameOverride: ""
+
+### Less common values #################################################################################################
+
+## Shards, failover and durability
+# With `architecture: cluster`. `master` and `replica` have no effect then.
+cluster:
+  # -- Number of shards: 3 or more, or 1. Each has a master and its share of the keys
+  shards: 3
+  # -- Number of replicas in each shard. Changing it restarts no pod
+  replicasPerShard: 1
+  # -- Whether the data is on volumes. Without one, a new pod copies it from its shard's master
+  persistence: {enabled: true}
+  # -- Move the data of a release with one master into shards: set this first, and `architecture` in the next upgrade
+  grow: false
+failover:
+  # -- Elect a new master when the master is lost. `false`: writes wait until its pod is back. Surviving the loss of a
+  # node takes two replicas, or one and Sentinels. No effect with standalone, `routing: direct` or `externalMaster`
+  enabled: true
+  # -- If pods that may hold newer data don't answer: `safe` waits for them, `available` goes on after
+  # `timeouts.missingPods`, even with an empty master. A network partition can then lead to two masters
+  policy: safe
+# -- When a write is acknowledged: `async` (the master has it) or `replicated` (replicas have it too, so it survives
+# the loss of any one pod). `replicated` needs `master.service.routing: proxy`
+durability: async
+# -- With `durability: replicated`: how many replicas confirm each write (0: half of them, at least 1). Without
+# failover: how many must be in sync for the master to accept writes
+minReplicasToWrite: 0
+# The write endpoint, in every pod.
+proxy:
+  # -- Which server answers reads: `master` or `replica`. A connection always sees its own writes
+  readFrom: master
+  # -- How many clients one pod serves at the same time
+  maxConnections: 10000
+timeouts:
+  # -- How long a command waits for a master, and how long a stopping pod lets clients finish
+  hold: 5s
+  # -- With `durability: replicated`: how long a write waits for replicas before it gets an error
+  durability: 2s
+  # -- How long an election waits for pods that don't answer. With `failover.policy: safe` it may wait longer
+  missingPods: 30s
+  # -- With `master.failback: auto`: how long all pods must be in sync before mastership moves back
+  failback: 60s
+  # -- A replica that is further behind is not ready, and doesn't count as a copy of the data
+  replicaLag: 10s
+  # -- With `proxy.readFrom: replica`: a replica that is further behind answers no reads
+  staleReads: 3s
+
+## TLS and network
 tls:
   # -- Encrypt connections. Needs `tls.certManager`, `tls.existingSecret` or `tls.autoGenerated`
   enabled: false
-  # -- Also accept connections without TLS, while clients change to port 6390 and TLS
-  plaintext: false
-  # -- Client certificates: `no`, `optional` (checked if a client has one) or `yes` (required)
-  authClients: "no"
-  # -- Field of a client certificate that names the client's user: `CN` or `URI`. Such clients need no
-  # password. Empty: all clients log in
-  authClientsUser: ""
+  # -- Get the certificate from cert-manager. `issuerRef` has `name`, `kind` and `group`. `extraDnsNames` are more names
+  # of the servers, such as a load balancer's. Also takes `duration` (default: 90 days) and `renewBefore`
+  certManager: {enabled: false, issuerRef: {}, extraDnsNames: []}
+  # -- Generate a certificate for ten years. Argo CD and `helm template` can't keep it
+  autoGenerated: false
   # -- Your own Secret with the certificate (may be a template)
   existingSecret: ""
   # -- Key of the certificate in that Secret
@@ -71,262 +243,139 @@ tls:
   certKeyFilename: tls.key
   # -- Key of the CA certificate in that Secret. It may be missing if `image` has that CA
   certCAFilename: ca.crt
-  # -- Generate a certificate for ten years. Argo CD and `helm template` can't keep it
-  autoGenerated: false
-  certManager:
-    # -- Get the certificate from cert-manager
-    enabled: false
-    # -- The issuer: `name`, `kind` (`Issuer` or `ClusterIssuer`) and `group`
-    issuerRef: {}
-    # -- How long a certificate is valid. Empty: 90 days
-    duration: ""
-    # -- How long before its end it is renewed. Empty: a third of that time
-    renewBefore: ""
-    # -- More names of the servers, such as that of a load balancer
-    extraDnsNames: []
-
+  # -- Also accept connections without TLS, while clients change to port 6390 and TLS
+  plaintext: false
+  # -- Client certificates: `no`, `optional` (checked if a client has one) or `yes` (required)
+  authClients: "no"
+  # -- Field of a client certificate that names the user, who then needs no password: `CN` or `URI`. Empty: none
+  authClientsUser: ""
 networkPolicy:
-  # -- Create NetworkPolicies. They always keep other pods away from the control port, except in a
-  # service mesh that sends all connections through one port
+  # -- Create NetworkPolicies. They keep other pods away from the control port, unless a service mesh tunnels it
   enabled: true
-  # -- Let all pods connect as clients. `false`: only the release's own pods and those with the
-  # label `<fullname>-client: "true"`
+  # -- Let all pods connect as clients. `false`: only the release's, and those with `<fullname>-client: "true"`
   allowExternal: true
-  # -- Let the pods connect anywhere. `false`: only to DNS and to each other
-  allowExternalEgress: true
   # -- With `allowExternal: false`: also let pods in namespaces with these labels connect
   ingressNSMatchLabels: {}
   # -- With `allowExternal: false`: only these pods of those namespaces. Empty: all
   ingressNSPodMatchLabels: {}
+  # -- Who may read the metrics. The keys mean the same as for clients. Probes always work
+  metrics: {allowExternal: true, ingressNSMatchLabels: {}, ingressNSPodMatchLabels: {}}
+  # -- Let the pods connect anywhere. `false`: only to DNS and to each other
+  allowExternalEgress: true
   # -- More ingress rules
   extraIngress: []
   # -- More egress rules
   extraEgress: []
-  metrics:
-    # -- Let everything read the metrics, if they are enabled. `false`: only the namespaces and
-    # pods below. Probes always work
-    allowExternal: true
-    # -- Labels of namespaces whose pods may read the metrics
-    ingressNSMatchLabels: {}
-    # -- Labels of the pods that may read the metrics
-    ingressNSPodMatchLabels: {}
+externalAccess:
+  # -- Give each pod a load balancer and a host name in this domain, for Sentinel or cluster clients outside Kubernetes
+  domain: ""
+serviceBindings:
+  # -- Create a Secret with host, port, user, password and URI (see [servicebinding.io](https://servicebinding.io))
+  enabled: false
+# -- Ports of the containers. `proxy` is the write endpoint, `http` serves probes and metrics, pods talk to each other
+# on `control`, and servers of shards on `bus`. The two for TLS are also ports of the Services
+containerPorts:
+  valkey: 6379
+  proxy: 6380
+  http: 9121
+  control: 9122
+  sentinel: 26379
+  bus: 16379
+  valkeyTls: 6390
+  sentinelTls: 26390
 
-### Configuration
-# -- Lines of valkey.conf for master and replicas. Those that the chart sets itself are refused
-commonConfiguration: ""
-# -- ConfigMap with the key `valkey.conf`, instead of `commonConfiguration` (may be a template). In the
-# same way, `master.existingConfigmap` and `replica.existingConfigmap` replace these roles' `configuration`
+## Backups and migration
+backup:
+  # -- Create a CronJob that backs up the data. `helm valkey backup` runs it at any time
+  enabled: false
+  # -- Cron schedule, in the time zone of the cluster (usually UTC)
+  schedule: 0 3 * * *
+  # -- How many backups to keep. 0: all
+  keep: 7
+  # -- Fail if the Secret has no `BACKUP_PASSPHRASE`. If it has that key, backups are always encrypted
+  encrypt: false
+  s3:
+    # -- Name of the bucket
+    bucket: ""
+    # -- URL of the S3 endpoint, such as `https://minio.example.com:9000`. Empty: AWS
+    endpoint: ""
+    # -- Region of the bucket. Empty: `us-east-1`
+    region: ""
+    # -- Folder in the bucket. Each release needs its own. Empty: `<namespace>/<fullname>`
+    prefix: ""
+    # -- Secret with `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY` (may be a template). Empty: Workload Identity
+    existingSecret: ""
+  # -- Google Cloud Storage instead, with keys as for `s3`. The Secret holds an HMAC key
+  gcs: {bucket: "", prefix: "", existingSecret: ""}
+  # -- Azure Blob Storage instead. `endpoint` is the URL of the storage account. The Secret holds `AZURE_STORAGE_KEY`
+  azure: {endpoint: "", container: "", prefix: "", existingSecret: ""}
+  # -- Resources of the container that makes a backup
+  resources: {requests: {cpu: 100m, memory: 64Mi}}
+restore:
+  # -- Backup to restore if no pod has data: `latest` or a name. From another release: `<namespace>/<fullname>/latest`
+  from: ""
+# Copy the data of a server outside this release. The release accepts no writes until `helm valkey promote`. Remove
+# these values in the first upgrade after that: failover starts then. A release with its own data never copies.
+externalMaster:
+  # -- Host name or address of the server to take over from. Empty: none
+  host: ""
+  # -- Port of that server
+  port: 6379
+  # -- User to log in as. It needs `PSYNC`, `REPLCONF`, `PING`, `INFO`, `CONFIG` and `CLIENT`. Empty: the default user
+  username: ""
+  # -- Password of that server. Empty: none
+  password: ""
+  # -- Secret with the password, instead of `externalMaster.password` (may be a template)
+  existingSecret: ""
+  # -- Key of the password in that Secret
+  existingSecretPasswordKey: password
+  tls:
+    # -- Secret with the CA of that server, if it uses TLS (may be a template). Needs `tls.enabled`
+    existingSecret: ""
+    # -- Key of the CA certificate in that Secret
+    certCAFilename: ca.crt
+    # -- Name or IP address in its certificate. Empty: `host`. `*`: any server with a certificate of that CA is trusted
+    serverName: ""
+
+## Server
+# -- Which server is in the image: `auto` (detect it), `valkey` or `redis`
+engine: auto
+# -- `maxmemory` in percent of the memory limit, unless your configuration sets it. The rest is for buffers. 0: none
+maxmemoryPercent: 75
+# -- ConfigMap with the key `valkey.conf`, instead of `commonConfiguration` (may be a template).
+# `master.existingConfigmap` and `replica.existingConfigmap` replace these roles' `configuration`
 existingConfigmap: ""
 # -- Secret with the key `valkey.conf`, read after all other configuration (may be a template)
 existingConfigSecret: ""
-# -- `maxmemory` in percent of the container's memory limit, if it has one and your configuration
-# doesn't set `maxmemory`. The rest is for snapshots and buffers. 0: none
-maxmemoryPercent: 75
-# -- What is written to disk: `aof` (every write, synced once a second), `rdb` (snapshots) or `none`.
-# `master.persistenceMode` and `replica.persistenceMode` override it. Replicas without volumes have `none`
-persistenceMode: aof
+# -- Stop all pods and keep their volumes, until this is `false` again. Refused if the data is only in memory
+hibernate: false
+# The chart's own program, and the first process in each pod. An init container copies it there.
+entrypoint:
+  # -- The entrypoint's image. An empty `tag` means the chart's version. A `digest` takes precedence over it
+  image:
+    registry: ghcr.io
+    repository: helm-valkey/entrypoint
+    tag: ""
+    digest: ""
+    pullPolicy: IfNotPresent
+  # -- Resources of the init container
+  resources: {requests: {cpu: 10m, memory: 16Mi}}
+  # -- Log level: `debug`, `info`, `warn` or `error`
+  logLevel: info
 
-### Pods of each role
-master:
-  # -- Number of pods with these settings. One is master. More than one needs `sentinel.enabled`
-  replicaCount: 1
-  # -- Whether the first master pod becomes master again after a failover or restart: `auto` or
-  # `never`. It is always `never` with more than one master pod, and with failover but without
-  # `master.persistence.enabled`
-  failback: auto
-  # -- With `failback: auto`: how long all pods must have been running and in sync before that
-  failbackAfter: 60s
-  # -- Configuration of the master's pods, read after `commonConfiguration`
-  configuration: ""
-  persistence:
-    # -- Keep the data on a volume. Otherwise it is lost with the pod, unless a replica has it
-    enabled: true
-    # -- An existing claim to use (may be a template). Only for a single pod
-    existingClaim: ""
-    # -- Where the first contents of the volume come from, such as a VolumeSnapshot
-    dataSource: {}
-  # The write endpoint.
-  service:
-    # -- `proxy`: clients reach the current master through any pod, and don't notice restarts.
-    # `direct`: clients connect to the first master pod, without a hop; there is no failover, and no
-    # writes while that pod restarts. With `architecture: standalone` it is always `direct`
-    routing: proxy
-
-replica:
-  # -- Number of replicas. Changing it restarts no pod
-  replicaCount: 2
-  # A HorizontalPodAutoscaler that adds replicas when read load is high.
-  autoscaling:
-    # -- Scale between `replica.replicaCount` and `replica.autoscaling.maxReplicas`
-    enabled: false
-    # -- Maximum number of replicas
-    maxReplicas: 5
-    # -- (int) Target CPU usage of each replica, in percent of its request
-    targetCPU: ""
-    # -- (int) Target number of operations per second of each replica. Needs the metric
-    # `valkey_ops_per_second` in Kubernetes, for example from prometheus-adapter
-    targetOperations: ""
-  # -- 0: replicas are master only while no `master` pod has the data. Other numbers: no effect
-  priority: 100
-  # -- How many seconds a master waits for more replicas before it starts a full synchronisation
-  disklessSyncDelay: 0
-  # -- Configuration of the replicas, read after `commonConfiguration`
-  configuration: ""
-  persistence:
-    # -- Keep the data on volumes. Otherwise a new pod copies it from the master
-    enabled: false
-    # -- An existing claim to use (may be a template). Only for a single pod
-    existingClaim: ""
-    # -- Where the first contents of the volume come from, such as a VolumeSnapshot
-    dataSource: {}
-
-# With `architecture: cluster`, instead of `master` and `replica`, which have no effect then.
-cluster:
-  # -- Number of shards: 3 or more, or 1. Each has a master and its share of the keys
-  shards: 3
-  # -- Number of replicas in each shard. Changing it restarts no pod
-  replicasPerShard: 1
-  # -- Take the data of a release with one master into shards: first set this, and in the next upgrade `architecture`
-  grow: false
-  persistence:
-    # -- Keep the data on volumes. Otherwise a new pod copies it from its shard's master
-    enabled: true
-
-# Sentinels run in pods of their own, and tell clients which pod is the master. The pods with
-# the data elect it. If there are only two of them, the Sentinel pods vote too, so that any one
-# node may be lost.
-sentinel:
-  # -- Run Sentinels, for clients that ask them for the master. Needs failover and a second server
-  enabled: false
-  # -- Number of Sentinels. Clients need one that answers
-  replicaCount: 3
-  # -- How many Sentinels `SENTINEL CKQUORUM` asks for. 0: a majority
-  quorum: 0
-  # -- Name of the master that clients ask for
-  masterSet: mymaster
-  # -- Give clients host names instead of IP addresses of the master and the Sentinels, for
-  # clients that check certificates or remember addresses.
-  announceHostnames: false
-  # -- After how many milliseconds without an answer a server counts as down, at least 1500
-  downAfterMilliseconds: 1500
-  # -- Resources of Sentinel's container. Empty: requests of 20m CPU and 32Mi memory
-  resources: {}
-  persistence:
-    # -- Keep a Sentinel's state on a volume. Otherwise a new Sentinel learns it from the others
-    enabled: false
-    # -- Size of the claim
-    size: 64Mi
-    # -- Without a volume: size limit of the `emptyDir`. Empty: none
-    sizeLimit: 64Mi
-
-### Settings of all pods
-# Each can also be set below `master`, `replica`, `cluster` or `sentinel`, for these pods only:
-# `master.resources` replaces `resources`, and `master.service.type` replaces `service.type`. Where a comment
-# says "merged", the role's own keys are added to those here, as Helm merges values. `null` means: not set.
-
-# -- Resources of the server's container. Empty: requests of 100m CPU and 256Mi memory. A memory limit
-# also sets `maxmemory`: see `maxmemoryPercent`. Sentinels have their own
-resources: {}
-# Volumes (merged), for pods with `master.persistence.enabled`, `replica.persistence.enabled` or
-# `cluster.persistence.enabled`.
-persistence:
-  # -- Storage class. `-`: none. Empty: `global.defaultStorageClass`, or the cluster's default
-  storageClass: ""
-  # -- Access modes of the claims
-  accessModes: [ReadWriteOnce]
-  # -- Size of the claims
-  size: 8Gi
-  # -- Annotations of the claims. They can't be changed later
-  annotations: {}
-  # -- Labels of the claims. They can't be changed later
-  labels: {}
-  # -- Selector of the volumes
-  selector: {}
-  # -- Without a volume: medium of the `emptyDir`, empty (disk) or `Memory`
-  medium: ""
-  # -- Without a volume: size limit of the `emptyDir`. Empty: none
-  sizeLimit: 8Gi
-# -- `Retain` or `Delete` the claims when a StatefulSet is deleted, and those of pods that are removed by
-# scaling down (merged)
-persistentVolumeClaimRetentionPolicy: {whenDeleted: Retain, whenScaled: Retain}
-# The Services for clients (merged): `master.service` is the write endpoint, `replica.service` the read
-# endpoint, and with `sentinel.service` clients find out which pod is master. With `architecture: cluster`,
-# `cluster.service` is the write endpoint.
-service:
-  # -- `ClusterIP`, `NodePort` or `LoadBalancer`. To let clients outside the cluster write and read, set only
-  # `master.service.type`
-  type: ClusterIP
-  ports:
-    # -- Port of the Services, except Sentinel's
-    valkey: 6379
-    # -- Port of Sentinel's Service
-    sentinel: 26379
-  # -- Fixed ports on the nodes, for the types `NodePort` and `LoadBalancer`. Each Service needs its own:
-  # `master.service.nodePorts.valkey`
-  nodePorts: {valkey: "", sentinel: ""}
-  # -- Fixed cluster IP. Each Service needs its own: `master.service.clusterIP`
-  clusterIP: ""
-  # -- Fixed IP address of the load balancer. Each Service needs its own: `master.service.loadBalancerIP`
-  loadBalancerIP: ""
-  # -- Class of the load balancers
-  loadBalancerClass: ""
-  # -- Networks that may use the load balancers, such as `10.0.0.0/8`
-  loadBalancerSourceRanges: []
-  # -- Labels of the Services
-  labels: {}
-  # -- Annotations of the Services
-  annotations: {}
-  # -- External traffic policy: `Cluster` or `Local`
-  externalTrafficPolicy: ""
-  # -- Internal traffic policy: `Cluster` or `Local`
-  internalTrafficPolicy: ""
-  # -- `PreferClose` (from Kubernetes 1.31), `PreferSameZone` or `PreferSameNode` (from 1.34)
-  trafficDistribution: ""
-  # -- Session affinity: `None` or `ClientIP`
-  sessionAffinity: ""
-  # -- `SingleStack`, `PreferDualStack` or `RequireDualStack`, for all Services
-  ipFamilyPolicy: ""
-  # -- `IPv4`, `IPv6` or both, in order of preference, for all Services
-  ipFamilies: []
-  headless:
-    # -- Annotations of the headless Services, which give the pods their host names
-    annotations: {}
-# PodDisruptionBudgets, one for each StatefulSet (merged).
-pdb:
-  # -- Create a PodDisruptionBudget
-  create: true
-  # -- (int/string) How many pods (or percent) must keep running, instead of `pdb.maxUnavailable`
-  minAvailable: ""
-  # -- (int/string) How many pods (or percent) may be evicted at the same time. 0 blocks node drains
-  maxUnavailable: 1
-  # -- `IfHealthyBudget` or `AlwaysAllow`. Empty: Kubernetes' default
-  unhealthyPodEvictionPolicy: ""
-
-# -- Labels of the nodes that may run the pods
-nodeSelector: {}
-# -- Taints that the pods tolerate
-tolerations: []
-# -- Keep master and replicas on different nodes, and Sentinels too: `soft`, `hard` or empty (off).
-# With `architecture: cluster` that is for the pods of each shard
-podAntiAffinityPreset: soft
-# -- Affinity, instead of `podAntiAffinityPreset`. A `podAntiAffinity` term without a
-# `labelSelector` selects the release's pods, or those of the same shard
-affinity: {}
+## Pods
+# Each of these can also be set under `master`, `replica`, `cluster` or `sentinel`.
 # -- Spread the pods evenly over nodes and zones: `soft`, `hard` or empty (off)
 topologySpreadPreset: soft
-# -- Topology spread constraints, instead of `topologySpreadPreset`. One without a `labelSelector`
-# selects the release's pods, or those of the same shard
+# -- Topology spread constraints, instead of the preset. One without `labelSelector` selects the release or shard
 topologySpreadConstraints: []
-# -- Priority class of the pods
-priorityClassName: ""
 # -- Runtime class of the pods
 runtimeClassName: ""
 # -- Scheduler of the pods
 schedulerName: ""
-# -- Labels of the pods (merged)
-podLabels: {}
-# -- Annotations of the pods (merged)
-podAnnotations: {}
+# -- A PodDisruptionBudget for each StatefulSet (merged). `minAvailable` replaces `maxUnavailable`; both take a number
+# or a percentage. Also takes `unhealthyPodEvictionPolicy`
+pdb: {create: true, maxUnavailable: 1, minAvailable: ""}
 # -- Security context of the pods (merged). `enabled: false` leaves it out
 podSecurityContext:
   enabled: true
@@ -347,6 +396,15 @@ containerSecurityContext:
   runAsGroup: 999
   capabilities: {drop: [ALL]}
   seccompProfile: {type: RuntimeDefault}
+serviceAccount:
+  # -- Create a service account. With `master.serviceAccount.create` the master's pods get their own
+  create: true
+  # -- Its name. Empty: generated if `create` is set, otherwise `default`
+  name: ""
+  # -- Its annotations
+  annotations: {}
+  # -- Mount its token into the pods. The chart doesn't need it
+  automountServiceAccountToken: false
 # -- More environment variables of the server's container
 extraEnvVars: []
 # -- ConfigMap whose entries become environment variables (may be a template)
@@ -365,13 +423,11 @@ sidecars: []
 lifecycleHooks: {}
 # -- Entries for the pods' /etc/hosts
 hostAliases: []
-# -- Wait for the server to start (merged). It has `periodSeconds` × `failureThreshold` to load its
-# data. `enabled: false` leaves the probe out
+# -- Wait for the server to start (merged). It has `periodSeconds` × `failureThreshold` to load its data
 startupProbe: {enabled: true, periodSeconds: 2, timeoutSeconds: 2, failureThreshold: 180}
 # -- Restart the server if it hangs (merged). Problems with replication never cause a restart
 livenessProbe: {enabled: true, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 3}
-# -- Send clients to a pod only while it can serve them (merged): a replica has to be in sync with
-# the master, within `safety.maxLag`, and a Sentinel has to know the master
+# -- Send clients to a pod only while it can serve them (merged). A replica has to be within `timeouts.replicaLag`
 readinessProbe: {enabled: true, periodSeconds: 1, timeoutSeconds: 2, failureThreshold: 2}
 # -- Your own probe, instead of `startupProbe`
 customStartupProbe: {}
@@ -379,9 +435,8 @@ customStartupProbe: {}
 customLivenessProbe: {}
 # -- Your own probe, instead of `readinessProbe`
 customReadinessProbe: {}
-# -- (int) Seconds that a pod has to stop. Empty: 600, or 60 with `architecture: standalone` or
-# `master.service.routing: direct`, and 30 for Sentinels. A pod usually stops within seconds. It
-# only stays longer while another pod is missing, so that a broken rollout costs you one pod
+# -- (int) Seconds that a pod has to stop. Empty: 600 (60 without the proxy, 30 for Sentinels). A pod usually stops
+# within seconds. It only stays longer while another pod is missing, so that a broken rollout costs you one pod
 terminationGracePeriodSeconds: ""
 # -- Labels of the StatefulSets (merged)
 labels: {}
@@ -389,282 +444,12 @@ labels: {}
 annotations: {}
 # -- How the StatefulSets replace their pods
 updateStrategy: {type: RollingUpdate}
-# -- For `master` and `replica`: `Parallel`, or `OrderedReady`, with which a broken pod blocks its own
-# repair. It can't be changed later
-podManagementPolicy: Parallel
-serviceAccount:
-  # -- Create a service account. With `master.serviceAccount.create` the master's pods get their own
-  create: true
-  # -- Its name. Empty: generated if `create` is set, otherwise `default`
-  name: ""
-  # -- Its annotations
-  annotations: {}
-  # -- Mount its token into the pods. The chart doesn't need it
-  automountServiceAccountToken: false
+# -- `Retain` or `Delete` the claims when a StatefulSet is deleted or scaled down (merged)
+persistentVolumeClaimRetentionPolicy: {whenDeleted: Retain, whenScaled: Retain}
 
-### Failover and durability
-# Automatic failover. It needs no Sentinel, no volume and no Kubernetes API.
-failover:
-  # -- Elect a new master when the master is lost. `false`: writes wait until its pod is back.
-  # Surviving the loss of a node takes two replicas, or one and `sentinel.enabled`. No effect
-  # with `architecture: standalone`, with `master.service.routing: direct`, and while
-  # `externalMaster` is set
-  enabled: true
-  # -- If pods that may hold newer data don't answer: `safe` (wait for them) or `available` (go
-  # on without them after `safety.bootstrapWait`). With `available` a network partition can lead
-  # to two masters; the writes of one of them are then saved to a file
-  policy: safe
-
-# -- When a write is acknowledged: `async` (the master has it) or `replicated`
-# (`safety.minReplicasToWrite` replicas have it too; otherwise the client gets an error). With
-# `replicated` no acknowledged write is lost with any one pod, but each write waits for a
-# replica. Needs `master.service.routing: proxy`
-durability: async
-# -- With `durability: replicated`: how long a write waits for replicas before it gets an error
-durabilityTimeout: 2s
-safety:
-  # -- With `failover.enabled: false`: what an empty master does if a replica that may hold data
-  # doesn't answer: `hold` (wait, and say why) or `start` (serve empty)
-  emptyMaster: hold
-  # -- How long an election waits for pods that don't answer and may hold newer data. With
-  # `failover.policy: safe` it waits until they are back
-  bootstrapWait: 30s
-  # -- A replica that is further behind is not ready, and doesn't count as a copy of the data
-  maxLag: 10s
-  # -- With `durability: replicated`: how many replicas have to confirm each write. 0: half of
-  # them, at least 1. With `failover.enabled: false`: how many replicas must be in sync for the
-  # master to accept writes. 0: none
-  minReplicasToWrite: 0
-  # -- With `failover.enabled: false`: a replica that is further behind doesn't count for
-  # `safety.minReplicasToWrite`
-  minReplicasMaxLag: 10s
-
-# The write endpoint, in every pod. Needs `master.service.routing: proxy`.
-proxy:
-  # -- How long a command waits for a master, and how long a pod that stops lets clients finish
-  holdTimeout: 5s
-  # -- How many clients one pod serves at the same time
-  maxConnections: 10000
-  # -- How many bytes a pod buffers for one connection in each direction
-  maxPendingBytes: 1048576
-  # -- Which server answers reads: `master` or `replica`. With `replica`, a connection always sees its own
-  # writes. It sees writes of others after some milliseconds, at the latest after `proxy.maxStaleness`
-  readFrom: master
-  # -- With `readFrom: replica`: the maximum lag of a replica that answers reads
-  maxStaleness: 3s
-
-### Backups
-# Backups to a bucket that speaks S3: docs/backup.md.
-backup:
-  # -- Create a CronJob that backs up the data. `helm valkey backup` runs it at any time
-  enabled: false
-  # -- Cron schedule, in the time zone of the cluster (usually UTC)
-  schedule: 0 3 * * *
-  # -- How many backups to keep. 0: all
-  keep: 7
-  # -- Fail if the Secret has no `BACKUP_PASSPHRASE`. If it has that key, backups are always encrypted
-  encrypt: false
-  s3:
-    # -- URL of the S3 endpoint, such as `https://minio.example.com:9000`. Empty: AWS
-    endpoint: ""
-    # -- Name of the bucket
-    bucket: ""
-    # -- Region of the bucket. Empty: `us-east-1`
-    region: ""
-    # -- Folder in the bucket. Each release needs its own. Empty: `<namespace>/<fullname>`
-    prefix: ""
-    # -- Secret with the keys `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY` (may be a template)
-    existingSecret: ""
-  gcs:
-    # -- Name of a bucket in Google Cloud Storage, to use instead of S3
-    bucket: ""
-    # -- Folder in the bucket. Each release needs its own. Empty: `<namespace>/<fullname>`
-    prefix: ""
-    # -- Secret with an HMAC key: `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY` (may be a template). Without
-    # these, the service account needs access to the bucket (Workload Identity)
-    existingSecret: ""
-  azure:
-    # -- URL of a storage account, such as `https://myaccount.blob.core.windows.net`
-    endpoint: ""
-    # -- Name of a container in Azure Blob Storage, to use instead of S3
-    container: ""
-    # -- Folder in the container. Each release needs its own. Empty: `<namespace>/<fullname>`
-    prefix: ""
-    # -- Secret with the key `AZURE_STORAGE_KEY` (may be a template). Without it, the service account needs
-    # access to the container (Workload Identity)
-    existingSecret: ""
-  # -- Resources of the container that makes a backup
-  resources: {requests: {cpu: 100m, memory: 64Mi}}
-restore:
-  # -- Backup to restore if no pod has data: `latest` or the name of a backup. Put the folder before it to
-  # restore a backup of another release, as in `<namespace>/<fullname>/latest`. Empty: none
-  from: ""
-
-### Monitoring
-metrics:
-  # -- Create a Service for the metrics at `/metrics`, and let Prometheus through the NetworkPolicy
-  enabled: false
-  # -- Also export the metrics with redis_exporter's names, for existing dashboards and alerts
-  redisExporterNames: false
-  prometheusRule:
-    # -- Create [alerts](https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#alerts),
-    # each with a runbook (Prometheus Operator)
-    enabled: false
-    # -- Namespace of the PrometheusRule. Empty: the release's namespace
-    namespace: ""
-    # -- Labels of the PrometheusRule, by which Prometheus finds it
-    labels: {}
-    thresholds:
-      # -- Alert when memory usage exceeds this fraction of `maxmemory`
-      memory: 0.9
-      # -- Alert when a certificate expires in fewer days
-      certificateDays: 7
-      # -- Alert when the last successful backup is older than this
-      backupHours: 48
-    # -- Names of alerts to disable, such as `ValkeyRestarted`
-    disabled: []
-    # -- Additional rules
-    rules: []
-  dashboard:
-    # -- Create a ConfigMap with a dashboard, which Grafana's sidecar imports
-    enabled: false
-    # -- Namespace of the ConfigMap. Empty: the release's namespace
-    namespace: ""
-    # -- Labels of the ConfigMap, by which the sidecar finds it
-    labels: {grafana_dashboard: "1"}
-    # -- Annotations of the ConfigMap, such as `grafana_folder`
-    annotations: {}
-  service:
-    ports:
-      # -- Port of the metrics Service
-      http: 9121
-    # -- Labels of the metrics Service
-    labels: {}
-    # -- Annotations of the metrics Service
-    annotations: {}
-  serviceMonitor:
-    # -- Create a ServiceMonitor (Prometheus Operator)
-    enabled: false
-    # -- Namespace of the ServiceMonitor. Empty: the release's namespace
-    namespace: ""
-    # -- Labels of the ServiceMonitor, by which Prometheus finds it
-    labels: {}
-    # -- Annotations of the ServiceMonitor
-    annotations: {}
-    # -- Label of the Service to take the job's name from
-    jobLabel: ""
-    # -- How often to scrape, such as `30s`. Empty: Prometheus' default
-    interval: ""
-    # -- Timeout of a scrape, such as `10s`
-    scrapeTimeout: ""
-    # -- Keep the labels of the metrics if the target has labels of the same name
-    honorLabels: false
-    # -- Labels of the Service to copy to the metrics
-    targetLabels: []
-    # -- Labels of the pods to copy to the metrics
-    podTargetLabels: [app.kubernetes.io/component]
-    # -- Relabelling rules for the target
-    relabelings: []
-    # -- Relabelling rules for the metrics
-    metricRelabelings: []
-    # -- (int) Maximum number of samples in a scrape
-    sampleLimit: ""
-  # -- Create a PodMonitor instead. It has the settings of the ServiceMonitor, unless you set them here
-  podMonitor: {enabled: false}
-
-### Connections to other systems
-serviceBindings:
-  # -- Create a Secret with host, port, user, password and URI (see [servicebinding.io](https://servicebinding.io))
-  enabled: false
-externalAccess:
-  # -- Give each pod a load balancer and a host name in this domain. Only clients outside the cluster that use
-  # Sentinel or cluster mode need this; for all others, set `master.service.type`
-  domain: ""
-
-# Migration: take over the data of a server outside this release. The release copies that server
-# and, without shards, serves reads. It accepts no writes until `helm valkey promote`. A release that
-# has its own data never copies another server. Remove these values with the first upgrade after the
-# promotion: failover starts then, and you can enable Sentinel.
-externalMaster:
-  # -- Host name or address of the server to take over from. Empty: none
-  host: ""
-  # -- Port of that server
-  port: 6379
-  # -- User to log in as. It needs `PSYNC`, `REPLCONF`, `PING` and `INFO`, and for the promotion
-  # `CONFIG` and `CLIENT`. Empty: the default user
-  username: ""
-  # -- Password of that server. Empty: none
-  password: ""
-  # -- Secret with the password, instead of `externalMaster.password` (may be a template)
-  existingSecret: ""
-  # -- Key of the password in that Secret
-  existingSecretPasswordKey: password
-  tls:
-    # -- Secret with the CA of that server, if it uses TLS (may be a template). Needs `tls.enabled`
-    existingSecret: ""
-    # -- Key of the CA certificate in that Secret
-    certCAFilename: ca.crt
-    # -- Name or IP address in that server's certificate. Empty: `externalMaster.host`. `*`: any, so every server with a
-    # certificate of that CA can pose as the old one
-    serverName: ""
-
-### Entrypoint and ports
-# The entrypoint is the chart's own program, and the first process in each pod. It starts the server, takes
-# part in electing the master, and answers probes and metrics. An init container copies it into the pod.
-entrypoint:
-  image:
-    # -- Registry of the entrypoint's image
-    registry: ghcr.io
-    # -- Repository of the entrypoint's image
-    repository: helm-valkey/entrypoint
-    # -- Tag of the entrypoint's image. Empty: the chart's version
-    tag: ""
-    # -- Digest of the entrypoint's image. It takes precedence over the tag
-    digest: ""
-    # -- When to pull the entrypoint's image: `Always`, `IfNotPresent` or `Never`
-    pullPolicy: IfNotPresent
-  # -- Resources of the init container that copies the entrypoint
-  resources: {requests: {cpu: 10m, memory: 16Mi}}
-  # -- Log level: `debug`, `info`, `warn` or `error`
-  logLevel: info
-
-# Ports of the containers. Those of the Services are `<role>.service.ports`.
-containerPorts:
-  # -- Port of the server
-  valkey: 6379
-  # -- Port of the write endpoint
-  proxy: 6380
-  # -- Port of probes, status and metrics
-  http: 9121
-  # -- Port on which the pods talk to each other
-  control: 9122
-  # -- Port of Sentinel, with `sentinel.enabled`
-  sentinel: 26379
-  # -- Port on which the servers talk to each other, with `architecture: cluster`
-  bus: 16379
-  # -- Port of the server for TLS, also of its Services
-  valkeyTls: 6390
-  # -- Port of Sentinel for TLS, also of its Service
-  sentinelTls: 26390
-
-### Names, and what all objects have
-# -- For umbrella charts: their `Chart.yaml` can name it as the `condition` of this dependency
-enabled: true
-global:
-  # -- Registry to use instead of `image.registry` and `entrypoint.image.registry`
-  imageRegistry: ""
-  # -- Names of image pull Secrets, in addition to those of the images
-  imagePullSecrets: []
-  # -- Storage class of every volume claim that doesn't set its own
-  defaultStorageClass: ""
-  compatibility:
-    openshift:
-      # -- Let the platform choose user and groups: `auto` (on OpenShift), `force` or `disabled`
-      adaptSecurityContext: auto
+## Names, labels and umbrella charts
 # -- Replaces the chart's name in the names of all objects
 nameOverride: ""
-# -- Replaces `<release>-<chart>` in the names of all objects
-fullnameOverride: ""
 # -- Namespace of all objects. Empty: the release's namespace
 namespaceOverride: ""
 # -- DNS domain of the cluster, for the names that clients are told. Pods find each other without it
@@ -675,3 +460,16 @@ commonLabels: {}
 commonAnnotations: {}
 # -- More objects to create: a list of objects, or of strings, which are rendered as templates
 extraDeploy: []
+# -- For umbrella charts: their `Chart.yaml` can name it as the `condition` of this dependency
+enabled: true
+global:
+  # -- Registry to use instead of `image.registry` and `entrypoint.image.registry`
+  imageRegistry: ""
+  # -- Names of image pull Secrets, in addition to `image.pullSecrets`
+  imagePullSecrets: []
+  # -- Storage class of every volume claim that doesn't set its own. Bitnami's `global.storageClass` works too
+  defaultStorageClass: ""
+  compatibility:
+    openshift:
+      # -- Let the platform choose user and groups: `auto` (on OpenShift), `force` or `disabled`
+      adaptSecurityContext: auto

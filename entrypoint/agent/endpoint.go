@@ -38,7 +38,7 @@ func (a *Agent) Listen(ctx context.Context) error {
 	}
 	options := endpoint.Options{
 		Listener: listener.(*net.TCPListener), Threads: min(runtime.GOMAXPROCS(0)/processorsPerThread, maxThreads), HoldTimeout: s.Proxy.HoldTimeout,
-		MaxConnections: s.Proxy.MaxConnections, MaxPending: s.Proxy.MaxPending, MaxStaleness: s.Proxy.MaxStaleness,
+		MaxConnections: s.Proxy.MaxConnections, MaxStaleness: s.Proxy.MaxStaleness,
 		Login: func() (user string, passwords []string) { return acl.Replication, s.PasswordsOf(acl.Replication) }, Log: a.log,
 		Password: s.Password.Latest, Guests: a.server.Guests, OnScript: a.addScript,
 		OnSetting: func(name, value string) {

@@ -59,7 +59,7 @@ func defaults(c *config, s settings.Settings, release engine.Release) {
 		c.set("save", "")
 	}
 	c.set("repl-diskless-sync", "yes")
-	c.set("repl-diskless-sync-delay", strconv.Itoa(s.Replication.DisklessSyncDelay))
+	c.set("repl-diskless-sync-delay", "0")
 	c.set("repl-diskless-load", disklessLoad(s))
 	// Otherwise a replica with a full disk crashes at the next write. Its data in memory is still needed.
 	c.set("replica-ignore-disk-write-errors", "yes")
@@ -127,7 +127,7 @@ func owned(c *config, s settings.Settings, start Start) {
 	for _, directive := range ReadsWithoutMaster(s.Sharded()) {
 		c.set(directive, "no")
 	}
-	lag := seconds(s.Replication.MinReplicasMaxLag)
+	lag := seconds(s.Replication.MaxLag)
 	if s.Election.Failover {
 		lag = 2 // it protects writes if the server was frozen together with the entrypoint, and wakes up first
 	}

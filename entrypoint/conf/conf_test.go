@@ -19,7 +19,7 @@ func pod() settings.Settings {
 		Role: settings.Master, PodIP: "10.0.0.7", Key: settings.Fixed("key"),
 		Server:      settings.Server{Port: 6380, Bind: "* -::*", RunDir: "/run/valkey", MaxmemoryPercent: 75},
 		Data:        settings.Data{Dir: "/data", Persistence: settings.AOF},
-		Replication: settings.Replication{MinReplicasToWrite: 1, MinReplicasMaxLag: 1500 * time.Millisecond},
+		Replication: settings.Replication{MinReplicasToWrite: 1, MaxLag: 1500 * time.Millisecond},
 	}
 }
 

@@ -54,10 +54,8 @@ func (c *Controller) advice(s *mastership.Status) string {
 		return ""
 	case !c.registry.listed:
 		return "; DNS does not know this pod: check the cluster's DNS and network policies"
-	case c.Settings.Election.Failover:
-		return "; bring it back, or set the failover policy to available"
 	default:
-		return "; bring it back, or set safety.emptyMaster to start"
+		return "; bring it back, or set failover.policy to available"
 	}
 }
 

@@ -44,16 +44,13 @@
 //	CONFIG_FILES          server configuration files, comma-separated, the last one wins; read again when they change
 //	MAXMEMORY_PERCENT     maxmemory as a part of the container's memory limit, unless these files set it; 0: none (default 75)
 //	PERSISTENCE           aof, rdb or none (default none)
-//	DISKLESS_SYNC_DELAY   seconds to wait for more replicas before a full sync (default 0)
 //	EMPTY_MASTER          hold or start: what a master does if it can't tell whether its peers hold newer data (default hold)
 //	BOOTSTRAP_WAIT        how long to wait for peers that do not answer (default 30s)
 //	MAX_LAG               a replica further behind is not ready and does not count (default 10s)
 //	MIN_REPLICAS_TO_WRITE the master refuses writes with fewer replicas (default 0)
-//	MIN_REPLICAS_MAX_LAG  a replica further behind does not count for that (default 10s)
 //	PROXY_ADDRESS         the write endpoint, such as ":6380"; empty: none, and mastership always goes back to the first pod
 //	PROXY_HOLD_TIMEOUT    how long a command waits there for a master (default 5s)
 //	PROXY_MAX_CONNECTIONS clients at once (default 10000)
-//	PROXY_MAX_PENDING     bytes kept for one connection, each way (default 1048576)
 //	PROXY_MAX_STALENESS   how old the data may be that a replica answers reads with; empty: the master answers them all
 //	DURABILITY            async, or replicated: writes there are answered when MIN_REPLICAS_TO_WRITE replicas have them, or if that is 0 half of all (default async)
 //	DURABILITY_TIMEOUT    how long they wait for that (default 2s)
@@ -196,10 +193,8 @@ type Data struct {
 
 // Replication says how replicas sync, and when they count.
 type Replication struct {
-	DisklessSyncDelay  int
 	MaxLag             time.Duration
 	MinReplicasToWrite int
-	MinReplicasMaxLag  time.Duration
 }
 
 // Election says when another pod becomes master, and which.
@@ -215,12 +210,12 @@ type Election struct {
 
 // Proxy configures the write endpoint.
 type Proxy struct {
-	Address                    string // "": there is none
-	HoldTimeout                time.Duration
-	MaxConnections, MaxPending int
-	MaxStaleness               time.Duration // 0: no reads from replicas
-	Durability                 string
-	DurabilityTimeout          time.Duration
+	Address           string // "": there is none
+	HoldTimeout       time.Duration
+	MaxConnections    int
+	MaxStaleness      time.Duration // 0: no reads from replicas
+	Durability        string
+	DurabilityTimeout time.Duration
 }
 
 // Sentinels configures the release's Sentinels.
@@ -292,10 +287,8 @@ func Read(environ []string) (Settings, error) {
 			Password: r.password("EXTERNAL_PASSWORD_FILE"),
 		},
 		Replication: Replication{
-			DisklessSyncDelay:  r.number("DISKLESS_SYNC_DELAY", 0, 0, 3600),
 			MaxLag:             r.duration("MAX_LAG", 10*time.Second, time.Second),
 			MinReplicasToWrite: r.number("MIN_REPLICAS_TO_WRITE", 0, 0, 1000),
-			MinReplicasMaxLag:  r.duration("MIN_REPLICAS_MAX_LAG", 10*time.Second, time.Second),
 		},
 		Election: Election{
 			EmptyMaster:    r.oneOf("EMPTY_MASTER", Hold, Hold, Start),
@@ -310,7 +303,6 @@ func Read(environ []string) (Settings, error) {
 			Address:           r.text("PROXY_ADDRESS", ""),
 			HoldTimeout:       r.duration("PROXY_HOLD_TIMEOUT", 5*time.Second, 100*time.Millisecond),
 			MaxConnections:    r.number("PROXY_MAX_CONNECTIONS", 10000, 1, 1000000),
-			MaxPending:        r.number("PROXY_MAX_PENDING", 1<<20, 1<<16, 1<<30),
 			MaxStaleness:      r.duration("PROXY_MAX_STALENESS", 0, 100*time.Millisecond),
 			Durability:        r.oneOf("DURABILITY", Async, Async, Replicated),
 			DurabilityTimeout: r.duration("DURABILITY_TIMEOUT", 2*time.Second, 10*time.Millisecond),

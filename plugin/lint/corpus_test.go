@@ -64,7 +64,7 @@ func sortedNames(files map[string]string) []string { return slices.Sorted(maps.K
 
 // words are what values of this chart are made of, and what is close to it.
 var words = []any{
-	"aof", "rdb", "none", "AOF", "standalone", "replication", "proxy", "direct", "safe", "available", "hold", "start", "async", "replicated",
+	"aof", "rdb", "none", "AOF", "standalone", "replication", "proxy", "direct", "safe", "available", "async", "replicated",
 	"auto", "never", "soft", "hard", "valkey", "redis", "LoadBalancer", "NodePort", "ClusterIP", "Retain", "Delete", "OnDelete",
 	"10s", "250ms", "0s", "1h", "-1s", "10", "8Gi", "64Mi", "8GB", "latest", "9.0", "{{ .Release.Name }}", "Not A Name", "a,b",
 	true, false, 0, 1, 2, 3, 5, 6379, 9121, 65536, 1000000,
@@ -88,10 +88,9 @@ var related = []struct {
 	{"externalMaster.password", []any{"secret", ""}},
 	{"persistenceMode", []any{"aof", "rdb", "none"}},
 	{"durability", []any{"async", "replicated"}},
-	{"safety.minReplicasToWrite", []any{0, 1, 2, 3}},
-	{"safety.maxLag", []any{"1s", "10s", "100s"}},
-	{"safety.minReplicasMaxLag", []any{"1s", "2s", "30s"}},
-	{"proxy.holdTimeout", []any{"100ms", "5s", "1m"}},
+	{"minReplicasToWrite", []any{0, 1, 2, 3}},
+	{"timeouts.replicaLag", []any{"1s", "10s", "100s"}},
+	{"timeouts.hold", []any{"100ms", "5s", "1m"}},
 	{"failover.enabled", []any{true, false}},
 	{"failover.policy", []any{"safe", "available"}},
 	{"sentinel.enabled", []any{true, true, false}},
@@ -112,7 +111,7 @@ var related = []struct {
 	{"master.resources", []any{nil, map[string]any{}}},
 	{"master.pdb", []any{map[string]any{"minAvailable": 1, "maxUnavailable": ""}, map[string]any{"maxUnavailable": 0}, map[string]any{"create": false}}},
 	{"replica.replicaCount", []any{0, 1, 2, 5}},
-	{"replica.priority", []any{0, 50, 100}},
+	{"replica.lastResort", []any{true, false}},
 	{"replica.persistence.enabled", []any{true, false}},
 	{"replica.pdb", []any{map[string]any{"minAvailable": "50%", "maxUnavailable": ""}, map[string]any{"maxUnavailable": "0%"}}},
 	{"metrics.enabled", []any{true, false}},

@@ -25,7 +25,7 @@ func missingSpareReplica(s *settings) {
 		path = "cluster.replicasPerShard"
 	}
 	if s.confirms > 1 {
-		path, needed, there = "safety.minReplicasToWrite", fmt.Sprintf("%d replicas have", s.confirms), fmt.Sprintf("are %d", s.copies)
+		path, needed, there = "minReplicasToWrite", fmt.Sprintf("%d replicas have", s.confirms), fmt.Sprintf("are %d", s.copies)
 	}
 	s.says(path, "%s to confirm each write and there %s: while any pod is away, every write gets an error", needed, there)
 }

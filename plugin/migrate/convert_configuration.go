@@ -37,14 +37,13 @@ var directiveValues = map[string]struct {
 	path string
 	form func(string) any
 }{
-	"requirepass":              {"auth.password", asText},
-	"min-replicas-to-write":    {"safety.minReplicasToWrite", asNumber},
-	"min-slaves-to-write":      {"safety.minReplicasToWrite", asNumber},
-	"min-replicas-max-lag":     {"safety.minReplicasMaxLag", asSeconds},
-	"min-slaves-max-lag":       {"safety.minReplicasMaxLag", asSeconds},
-	"replica-priority":         {"replica.priority", asNumber},
-	"slave-priority":           {"replica.priority", asNumber},
-	"repl-diskless-sync-delay": {"replica.disklessSyncDelay", asNumber},
+	"requirepass":           {"auth.password", asText},
+	"min-replicas-to-write": {"minReplicasToWrite", asNumber},
+	"min-slaves-to-write":   {"minReplicasToWrite", asNumber},
+	"min-replicas-max-lag":  {"timeouts.replicaLag", asSeconds},
+	"min-slaves-max-lag":    {"timeouts.replicaLag", asSeconds},
+	"replica-priority":      {"replica.lastResort", asZero},
+	"slave-priority":        {"replica.lastResort", asZero},
 }
 
 func asText(text string) any { return text }
@@ -52,6 +51,13 @@ func asText(text string) any { return text }
 func asNumber(text string) any {
 	if n, ok := number(text); ok {
 		return n
+	}
+	return nil
+}
+
+func asZero(text string) any {
+	if text == "0" {
+		return true
 	}
 	return nil
 }
@@ -136,7 +142,7 @@ func (r *reading) whyNot(name, argument string) string {
 	case name == "aclfile":
 		return "put the file into a Secret, and name that in auth.acl.existingSecret"
 	case name == "replica-priority", name == "slave-priority":
-		return "set replica.priority instead"
+		return "set replica.lastResort instead"
 	}
 	return r.owned[name]
 }

@@ -41,7 +41,7 @@ func TestConversions(t *testing.T) {
 		{"a policy without a limit", "cloudpirates", "config: {maxMemoryPolicy: noeviction, save: 1 1}", "commonConfiguration", "save 1 1\n"},
 		{"a password in the configuration", "bitnami-redis", "commonConfiguration: requirepass s3cret", "auth.password", "s3cret"},
 		{"a password there too", "bitnami-redis", "{commonConfiguration: requirepass s3cret, auth: {existingSecret: s, password: p}}", "auth.existingSecret", "s"},
-		{"a directive that is a value", "bitnami-redis", "commonConfiguration: min-slaves-max-lag 7", "safety.minReplicasMaxLag", "7s"},
+		{"a directive that is a value", "bitnami-redis", "commonConfiguration: min-slaves-max-lag 7", "timeouts.replicaLag", "7s"},
 		{"the number of pods", "cloudpirates", "{architecture: replication, replicaCount: 5}", "replica.replicaCount", 4.0},
 		{"autoscaling", "bitnami-redis", "replica: {replicaCount: 7, autoscaling: {enabled: true, minReplicas: 2, maxReplicas: 9, targetCPU: 50, targetMemory: 50}}", "replica", map[string]any{
 			"replicaCount": 2.0, "autoscaling": map[string]any{"enabled": true, "maxReplicas": 9.0, "targetCPU": 50.0}, "persistence": map[string]any{"enabled": true}}},

@@ -57,8 +57,8 @@ func misfits(all map[string]any) []misfit {
 			found = append(found, misfit{path: budget + "maxUnavailable", why: "left out, because no pod could be evicted, and no node drained"})
 		}
 	}
-	if copies := pods["master"] + pods["replica"] + pods["cluster"] - 1; o.count("safety.minReplicasToWrite", 0) > copies {
-		found = append(found, misfit{path: "safety.minReplicasToWrite", why: fmt.Sprintf("left out, because there are only %d replicas, so that nobody could write", copies)})
+	if copies := pods["master"] + pods["replica"] + pods["cluster"] - 1; o.count("minReplicasToWrite", 0) > copies {
+		found = append(found, misfit{path: "minReplicasToWrite", why: fmt.Sprintf("left out, because there are only %d replicas, so that nobody could write", copies)})
 	}
 	return append(found, exclusive(o)...)
 }

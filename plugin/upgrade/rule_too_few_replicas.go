@@ -26,5 +26,5 @@ func findTooFewReplicas(c change, report *finding.Report) {
 	}
 	report.On(on.ID(), "spec.replicas",
 		fmt.Sprintf("%d → %d copies beside the master, and %d have to confirm each write", before, after, wanted),
-		fmt.Sprintf("keep %d, or lower safety.minReplicasToWrite", wanted))
+		fmt.Sprintf("keep %d, or lower minReplicasToWrite", wanted))
 }

@@ -29,8 +29,8 @@ func Schema(source, values []byte) ([]byte, error) {
 	if err := spreadProperties(root, get(root, "definitions")); err != nil {
 		return nil, err
 	}
-	d := describer{source: clone(root), definitions: get(root, "definitions"), values: defaults.Content[0]}
-	if err := d.properties(root, d.values, ""); err != nil {
+	d := describer{source: clone(root), definitions: get(root, "definitions")}
+	if err := d.properties(root, defaults.Content[0], "", ""); err != nil {
 		return nil, err
 	}
 	set(root, "$comment", text(generated))
@@ -43,13 +43,12 @@ func Schema(source, values []byte) ([]byte, error) {
 type describer struct {
 	source      *yaml.Node // the schema without descriptions
 	definitions *yaml.Node
-	values      *yaml.Node // all of the chart's defaults
 }
 
 // properties describes the properties of an object's schema by the comments of
-// the values below it. A value with a comment is described as a whole; one without
-// is an object of ours, with comments on what is in it.
-func (d describer) properties(schema, values *yaml.Node, path string) error {
+// the values below it. A value with a comment, and none inside, is described as a whole.
+// Properties that are not in the values have to be named in the object's own comment.
+func (d describer) properties(schema, values *yaml.Node, path, comment string) error {
 	properties := get(schema, "properties")
 	for i := 0; i < len(values.Content); i += 2 {
 		key, value := values.Content[i], values.Content[i+1]
@@ -58,45 +57,46 @@ func (d describer) properties(schema, values *yaml.Node, path string) error {
 		if property == nil {
 			return fmt.Errorf("%s is in the values, but not in the schema", at)
 		}
-		if description := Comment(key); description != "" {
-			property = clone(property)
-			prepend(property, "description", text(description))
-			set(properties, key.Value, property)
-			continue
+		description := Comment(key)
+		property = clone(property)
+		if description == "" || len(value.Content) > 0 && Comment(value.Content[0]) != "" {
+			var err error
+			if property, err = d.object(property); err != nil {
+				return fmt.Errorf("%s: %w", at, err)
+			}
+			if err := d.properties(property, value, at, description); err != nil {
+				return err
+			}
 		}
-		property, err := d.object(property)
-		if err != nil {
-			return fmt.Errorf("%s: %w", at, err)
+		if description != "" {
+			prepend(property, "description", text(description))
 		}
 		set(properties, key.Value, property)
-		if err := d.properties(property, value, at); err != nil {
-			return err
-		}
 	}
-	return d.shared(properties, values, path)
+	return d.shared(properties, values, path, comment)
 }
 
 // shared replaces a role's properties that have no default of their own. They become references to the
 // setting for all pods, at the same path without the role. An object with other properties than there
 // stays, with references in it.
-func (d describer) shared(properties, values *yaml.Node, path string) error {
+func (d describer) shared(properties, values *yaml.Node, path, comment string) error {
 	for i := 0; i < len(properties.Content); i += 2 {
 		key, property := properties.Content[i].Value, properties.Content[i+1]
-		if get(values, key) != nil {
+		if get(values, key) != nil || strings.Contains(comment, "`"+key+"`") {
 			continue
 		}
 		at := strings.TrimPrefix(path+"."+key, ".")
 		_, above, _ := strings.Cut(at, ".")
-		general, value, pointer := d.source, d.values, "#"
+		general, pointer := d.source, "#"
 		for step := range strings.SplitSeq(above, ".") {
-			general, value, pointer = get(get(general, "properties"), step), get(value, step), pointer+"/properties/"+step
+			general, pointer = get(get(general, "properties"), step), pointer+"/properties/"+step
 		}
-		if path == "" || value == nil {
+		if path == "" || general == nil {
 			return fmt.Errorf("%s is in the schema, but not in the values", at)
 		}
 		if own, err := d.object(property); err == nil && !equal(property, general) {
 			properties.Content[i+1] = own
-			if err := d.shared(get(own, "properties"), nil, at); err != nil {
+			if err := d.shared(get(own, "properties"), nil, at, ""); err != nil {
 				return err
 			}
 			continue

@@ -146,6 +146,7 @@ func TestSchemaRefuses(t *testing.T) {
 		"a value without a schema":  {`{"properties": {}}`, "a: 1", "a is in the values, but not in the schema"},
 		"a value without a comment": {`{"properties": {"a": {"properties": {"b": {}}}}}`, "a:\n  b: 1", `a.b: has no comment that begins with "# --"`},
 		"a schema without a value":  {`{"properties": {"a": {"properties": {"b": {}}}}}`, "a: {}", `a.b is in the schema, but not in the values`},
+		"a key that nothing names":  {`{"properties": {"a": {"properties": {"b": {}, "c": {}, "d": {}}}}}`, "# -- Also takes `c`\na:\n  # -- B\n  b: 1", `a.d is in the schema, but not in the values`},
 		"properties of nothing":     {`{"properties": {"...": ["x"]}}`, "a: 1", `"x" is no definition with properties`},
 		"a missing definition":      {`{"properties": {"a": {"$ref": "#/definitions/x"}}}`, "a: 1", `a: there is no definition "#/definitions/x"`},
 		"a broken schema":           {`{`, "a: 1", "read the schema"},

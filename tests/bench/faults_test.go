@@ -28,7 +28,7 @@ func TestFaults(t *testing.T) {
 	} {
 		t.Run(kind.name, func(t *testing.T) {
 			r := cluster.New(t, "faults", cluster.Helm3, cluster.Newest(t, "valkey"))
-			r.Install(cluster.Merge(kind.values, values{"master": values{"failbackAfter": "5s"}}))
+			r.Install(cluster.Merge(kind.values, values{"timeouts": values{"failback": "5s"}}))
 			record(endured(r.Endure(course, cluster.Faults()), kind.name+", faults in a row")...)
 		})
 	}

@@ -19,7 +19,7 @@ func TestMasterKilledInPlace(t *testing.T) {
 	)
 	r := cluster.New(t, "bench", cluster.Helm3, cluster.Newest(t, "valkey"))
 	for i, persistence := range []string{"aof", "rdb", "none"} {
-		values := map[string]any{"persistenceMode": persistence, "failover": map[string]any{"enabled": false}, "master": map[string]any{"failbackAfter": "1s"}}
+		values := map[string]any{"persistenceMode": persistence, "failover": map[string]any{"enabled": false}, "timeouts": map[string]any{"failback": "1s"}}
 		if i == 0 {
 			r.Install(values)
 		} else {

@@ -39,7 +39,7 @@ type cutRelease struct {
 // pod that is there. One cut serves all releases.
 func TestNodeOfTheMasterIsCutOff(t *testing.T) {
 	newest := cluster.Newest(t, "valkey")
-	durable := values{"durability": "replicated", "safety": values{"minReplicasToWrite": 1}}
+	durable := values{"durability": "replicated", "minReplicasToWrite": 1}
 	fixed := values{"failover": values{"enabled": false}}
 	memory := values{"persistenceMode": "none", "master": values{"persistence": values{"enabled": false}}}
 	installed := []struct {

@@ -17,7 +17,7 @@ import (
 func TestMastershipOfAFixedMaster(t *testing.T) {
 	t.Parallel()
 	r := cluster.New(t, "fixed", cluster.Helm4, cluster.Newest(t, "valkey"))
-	r.Install(values{"failover": values{"enabled": false}, "master": values{"failbackAfter": "5s"}})
+	r.Install(values{"failover": values{"enabled": false}, "timeouts": values{"failback": "5s"}})
 	life(t, r, slices.Concat(planned(), long(drained), []part{
 		{"the master's pod is master again", func(_ *testing.T, r *cluster.Release) { r.WaitHome() }},
 		{"the master's server is killed", serverKilled},
@@ -33,7 +33,7 @@ func TestMastershipOfAFixedMaster(t *testing.T) {
 func TestMastershipWithFailover(t *testing.T) {
 	t.Parallel()
 	r := cluster.New(t, "failover", cluster.Helm3, cluster.Newest(t, "valkey"))
-	r.Install(values{"master": values{"failbackAfter": "5s"}})
+	r.Install(values{"timeouts": values{"failback": "5s"}})
 	life(t, r, slices.Concat(planned(), []part{
 		drained,
 		{"the master's pod is master again", func(_ *testing.T, r *cluster.Release) { r.WaitHome() }},

@@ -15,7 +15,7 @@ var course = cluster.NewCourse(5)
 // may run meanwhile.
 func TestFaultsInARow(t *testing.T) {
 	r := cluster.New(t, "faults", cluster.Helm4, cluster.Newest(t, "valkey"))
-	r.Install(values{"sentinel": values{"enabled": true}, "master": values{"failbackAfter": "5s"}})
+	r.Install(values{"sentinel": values{"enabled": true}, "timeouts": values{"failback": "5s"}})
 	quick := slices.DeleteFunc(cluster.Faults(), func(f cluster.Fault) bool { return f.Slow })
 	r.Endure(course, quick)
 }
@@ -26,7 +26,7 @@ func TestMastershipWithSentinels(t *testing.T) {
 	r := cluster.New(t, "sentinel", cluster.Helm3, cluster.Newest(t, "valkey"))
 	r.Install(values{
 		"sentinel": values{"enabled": true},
-		"master":   values{"failbackAfter": "5s"},
+		"timeouts": values{"failback": "5s"},
 	})
 	life(t, r, slices.Concat(planned(), long(drained), []part{
 		{"the master's pod is master again", func(_ *testing.T, r *cluster.Release) { r.WaitHome() }},

@@ -24,9 +24,6 @@ func TestUpgradeChecked(t *testing.T) {
 				{"a smaller volume is found", func(t *testing.T, r *cluster.Release) {
 					foundBefore(t, r, size("1Gi"), "volumes cannot shrink [VK303]")
 				}},
-				{"another order of pods is found", func(t *testing.T, r *cluster.Release) {
-					foundBefore(t, r, cluster.Merge(size("2Gi"), values{"replica": values{"podManagementPolicy": "OrderedReady"}}), "[VK301]")
-				}},
 				{"another key is found", func(t *testing.T, r *cluster.Release) {
 					foundBefore(t, r, cluster.Merge(size("2Gi"), values{"auth": values{"existingKeySecret": "another"}}), "[VK309]")
 				}},
@@ -47,7 +44,7 @@ func TestUpgradeChecked(t *testing.T) {
 }
 
 func size(size string) values {
-	return values{"master": values{"persistence": values{"size": size}, "failbackAfter": "5s"}}
+	return values{"master": values{"persistence": values{"size": size}}, "timeouts": values{"failback": "5s"}}
 }
 
 // foundBefore requires that something is found in an upgrade before it is sent.

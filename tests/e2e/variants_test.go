@@ -118,7 +118,7 @@ func TestRouting(t *testing.T) {
 	t.Parallel()
 	r := cluster.New(t, "route", cluster.Helm3, cluster.Newest(t, "valkey"))
 	to := func(routing string) values {
-		return values{"master": values{"service": values{"routing": routing}, "failbackAfter": "5s"}}
+		return values{"master": values{"service": values{"routing": routing}}, "timeouts": values{"failback": "5s"}}
 	}
 	r.Install(to("direct"))
 	r.Fill("key", 100, 100)

@@ -152,7 +152,7 @@ func TestSettingsOfShards(t *testing.T) {
 	t.Parallel()
 	const base = "{architecture: cluster, auth: {existingSecret: own}"
 	want := rendering{helm: "helm4", values: base + "}"}.manifests(t)
-	others := `master: {persistenceMode: rdb, configuration: maxmemory 1gb, failback: never, failbackAfter: 5s, persistence: {enabled: false}, resources: {limits: {cpu: 1}}, service: {type: NodePort, ports: {valkey: 1}}, serviceAccount: {create: true}}, replica: {replicaCount: 5, priority: 0, disklessSyncDelay: 5, persistenceMode: rdb, persistence: {enabled: true}, service: {type: NodePort}, serviceAccount: {create: true}}`
+	others := `master: {persistenceMode: rdb, configuration: maxmemory 1gb, failback: never, persistence: {enabled: false}, resources: {limits: {cpu: 1}}, service: {type: NodePort, ports: {valkey: 1}}, serviceAccount: {create: true}}, replica: {replicaCount: 5, lastResort: true, persistenceMode: rdb, persistence: {enabled: true}, service: {type: NodePort}, serviceAccount: {create: true}}`
 	requireText(t, want, rendering{helm: "helm4", values: base + ", " + others + "}"}.manifests(t), "it has an effect")
 	for key, value := range shared {
 		require.NotEqual(t, want, rendering{helm: "helm4", values: base + ", " + key + ": " + value + "}"}.manifests(t), key)

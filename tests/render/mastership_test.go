@@ -122,10 +122,11 @@ func TestReusedValues(t *testing.T) {
 proxy: null
 failover: null
 durability: null
-durabilityTimeout: null
+timeouts: null
+minReplicasToWrite: null
 containerPorts: {proxy: null, sentinel: null}
-master: {failback: null, failbackAfter: null, service: {routing: null}}
-replica: {priority: null}
+master: {failback: null, service: {routing: null}}
+replica: {lastResort: null}
 sentinel: {replicaCount: null, announceHostnames: null, service: null, persistence: null, pdb: null, serviceAccount: null, podSecurityContext: null}
 `
 	forEachHelm(t, func(t *testing.T, helm string) {
@@ -138,13 +139,13 @@ sentinel: {replicaCount: null, announceHostnames: null, service: null, persisten
 func TestMastershipEnvironment(t *testing.T) {
 	t.Parallel()
 	defaults := map[string]string{
-		"PROXY_ADDRESS": ":6380", "PROXY_HOLD_TIMEOUT": "5s", "PROXY_MAX_CONNECTIONS": "10000", "PROXY_MAX_PENDING": "1048576", "PROXY_MAX_STALENESS": "",
+		"PROXY_ADDRESS": ":6380", "PROXY_HOLD_TIMEOUT": "5s", "PROXY_MAX_CONNECTIONS": "10000", "PROXY_MAX_STALENESS": "",
 		"DURABILITY": "async", "DURABILITY_TIMEOUT": "", "FAILBACK": "auto", "FAILBACK_AFTER": "60s",
 		"FAILOVER": "true", "FAILOVER_POLICY": "safe",
-		"MIN_REPLICAS_TO_WRITE": "0", "MIN_REPLICAS_MAX_LAG": "10s", "GRACE_PERIOD": "600s",
+		"MIN_REPLICAS_TO_WRITE": "0", "EMPTY_MASTER": "", "GRACE_PERIOD": "600s",
 	}
 	without := map[string]string{
-		"PROXY_ADDRESS": "", "PROXY_HOLD_TIMEOUT": "", "PROXY_MAX_CONNECTIONS": "", "PROXY_MAX_PENDING": "",
+		"PROXY_ADDRESS": "", "PROXY_HOLD_TIMEOUT": "", "PROXY_MAX_CONNECTIONS": "",
 		"DURABILITY": "", "FAILBACK": "", "FAILBACK_AFTER": "", "FAILOVER": "", "FAILOVER_POLICY": "", "GRACE_PERIOD": "60s",
 	}
 	for name, c := range map[string]struct {
@@ -152,15 +153,15 @@ func TestMastershipEnvironment(t *testing.T) {
 		want   map[string]string // other than the defaults
 	}{
 		"defaults":   {"{}", nil},
-		"direct":     {"{master: {service: {routing: direct}, failback: never}, durabilityTimeout: 9s}", without},
+		"direct":     {"{master: {service: {routing: direct}, failback: never}, timeouts: {durability: 9s}}", without},
 		"standalone": {"architecture: standalone", without},
-		"the proxy": {"{containerPorts: {proxy: 7000}, proxy: {holdTimeout: 1m, maxConnections: 1000000, maxPendingBytes: 134217728}}",
-			map[string]string{"PROXY_ADDRESS": ":7000", "PROXY_HOLD_TIMEOUT": "1m", "PROXY_MAX_CONNECTIONS": "1000000", "PROXY_MAX_PENDING": "134217728"}},
+		"the proxy": {"{containerPorts: {proxy: 7000}, timeouts: {hold: 1m}, proxy: {maxConnections: 1000000}}",
+			map[string]string{"PROXY_ADDRESS": ":7000", "PROXY_HOLD_TIMEOUT": "1m", "PROXY_MAX_CONNECTIONS": "1000000"}},
 		"reads":    {"proxy: {readFrom: replica}", map[string]string{"PROXY_MAX_STALENESS": "3s"}},
 		"failback": {"master: {failback: never}", map[string]string{"FAILBACK": "never", "FAILBACK_AFTER": ""}},
-		"durability": {"{durability: replicated, durabilityTimeout: 1s, safety: {minReplicasToWrite: 2, minReplicasMaxLag: 3s}}",
-			map[string]string{"DURABILITY": "replicated", "DURABILITY_TIMEOUT": "1s", "MIN_REPLICAS_TO_WRITE": "2", "MIN_REPLICAS_MAX_LAG": "3s"}},
-		"a fixed master":     {"failover: {enabled: false, policy: available}", map[string]string{"FAILOVER": "", "FAILOVER_POLICY": ""}},
+		"durability": {"{durability: replicated, timeouts: {durability: 1s}, minReplicasToWrite: 2}",
+			map[string]string{"DURABILITY": "replicated", "DURABILITY_TIMEOUT": "1s", "MIN_REPLICAS_TO_WRITE": "2"}},
+		"a fixed master":     {"failover: {enabled: false, policy: available}", map[string]string{"EMPTY_MASTER": "start", "FAILOVER": "", "FAILOVER_POLICY": ""}},
 		"before a promotion": {"externalMaster: {host: old}", map[string]string{"FAILOVER": "", "FAILOVER_POLICY": ""}},
 		"without volumes": {"{failover: {policy: available}, master: {persistence: {enabled: false}}}",
 			map[string]string{"FAILOVER_POLICY": "available", "FAILBACK": "never", "FAILBACK_AFTER": ""}},
@@ -193,13 +194,11 @@ func TestMastershipEnvironment(t *testing.T) {
 func TestPriority(t *testing.T) {
 	t.Parallel()
 	for values, want := range map[string]bool{
-		"replica: {priority: 0}":                                                         true,
-		"{replica: {priority: 0}, failover: {enabled: false}}":                           false,
-		"{replica: {priority: 0}, sentinel: {enabled: true}, master: {replicaCount: 3}}": true,
-		"replica: {priority: 1}":                                                         false,
-		"replica: {priority: 1000000}":                                                   false,
-		"replica: {priority: null}":                                                      false,
-		"{}":                                                                             false,
+		"replica: {lastResort: true}":                                                         true,
+		"{replica: {lastResort: true}, failover: {enabled: false}}":                           false,
+		"{replica: {lastResort: true}, sentinel: {enabled: true}, master: {replicaCount: 3}}": true,
+		"replica: {lastResort: null}":                                                         false,
+		"{}":                                                                                  false,
 	} {
 		t.Run(values, func(t *testing.T) {
 			t.Parallel()
@@ -223,7 +222,7 @@ func TestGracePeriod(t *testing.T) {
 		"{}": {"master": 600, "replica": 600},
 		"{master: {terminationGracePeriodSeconds: null}, replica: {terminationGracePeriodSeconds: ''}}": {"master": 600, "replica": 600},
 		"{master: {terminationGracePeriodSeconds: 65}, replica: {terminationGracePeriodSeconds: 900}}":  {"master": 65, "replica": 900},
-		"proxy: {holdTimeout: 1h1m1.5s}":       {"master": 3699, "replica": 3699},
+		"timeouts: {hold: 1h1m1.5s}":           {"master": 3699, "replica": 3699},
 		"{proxy: null, failover: null}":        {"master": 600, "replica": 600},
 		"failover: {enabled: false}":           {"master": 600, "replica": 600},
 		"replica: {replicaCount: 0}":           {"master": 600, "replica": 600},
@@ -248,7 +247,7 @@ func TestGracePeriod(t *testing.T) {
 func TestGracePeriodSaysWhy(t *testing.T) {
 	t.Parallel()
 	for values, want := range map[string]string{
-		"replica: {terminationGracePeriodSeconds: 41}":                            "replica.terminationGracePeriodSeconds: a stop needs 42 seconds, not 41: 15 to hand over, 2 until clients find other pods, 5 for what they began (proxy.holdTimeout), 15 to save and 5 to spare (fix: ",
+		"replica: {terminationGracePeriodSeconds: 41}":                            "replica.terminationGracePeriodSeconds: a stop needs 42 seconds, not 41: 15 to hand over, 2 until clients find other pods, 5 for what they began (timeouts.hold), 15 to save and 5 to spare (fix: ",
 		"master: {terminationGracePeriodSeconds: 29, service: {routing: direct}}": "master.terminationGracePeriodSeconds: a stop needs 30 seconds, not 29: 10 for replicas to catch up, 15 to save and 5 to spare (fix: ",
 		"{architecture: standalone, master: {terminationGracePeriodSeconds: 0}}":  "master.terminationGracePeriodSeconds: a stop needs 20 seconds, not 0: 15 to save and 5 to spare (fix: ",
 	} {
@@ -281,8 +280,8 @@ func TestEntrypointUnderstands(t *testing.T) {
 func TestLeastDurations(t *testing.T) {
 	t.Parallel()
 	for _, values := range []string{
-		"{safety: {maxLag: 1s, minReplicasMaxLag: 1s, bootstrapWait: 0s}, proxy: {holdTimeout: 100ms, readFrom: replica, maxStaleness: 100ms, maxConnections: 1, maxPendingBytes: 131072}, master: {failbackAfter: 0s}}",
-		"{durability: replicated, durabilityTimeout: 10ms}",
+		"{timeouts: {replicaLag: 1s, missingPods: 0s, hold: 100ms, staleReads: 100ms, failback: 0s}, proxy: {readFrom: replica, maxConnections: 1}}",
+		"{durability: replicated, timeouts: {durability: 10ms}}",
 	} {
 		all := rendering{values: values}.objects(t)
 		settingsOf(t, master(t, all))

@@ -15,7 +15,7 @@ import (
 // TestReadme fails when `make generate` would change the chart's README.
 func TestReadme(t *testing.T) {
 	t.Parallel()
-	out, err := exec.Command(binary("helm-docs"), "--chart-search-root", chartDir, "--dry-run").Output()
+	out, err := exec.Command(binary("helm-docs"), "--chart-search-root", chartDir, "--sort-values-order", "file", "--dry-run").Output()
 	require.NoError(t, err)
 	want, err := os.ReadFile(filepath.Join(chartDir, "README.md"))
 	require.NoError(t, err)

@@ -96,7 +96,7 @@ master:
   pdb: {minAvailable: 2}
 replica: {pdb: {maxUnavailable: 0}}
 auth: {password: a, existingSecret: b}
-safety: {minReplicasToWrite: 9}
+minReplicasToWrite: 9
 containerPorts: {http: 6379}
 sentinel: {enabled: true, replicaCount: 2}
 commonConfiguration: |
@@ -174,7 +174,7 @@ func TestNotes(t *testing.T) {
 			want:   []string{"Write and read (writes go to the current master, reads to a replica):"},
 		},
 		"writes that wait": {
-			values: "{durability: replicated, proxy: {holdTimeout: 7s}}",
+			values: "{durability: replicated, timeouts: {hold: 7s}}",
 			want:   []string{"up to 7s.", "A write is acknowledged when 1 replica has it too. After 2s the client gets an error."},
 			not:    []string{"There is no failover"},
 		},

@@ -225,7 +225,7 @@ func TestMasters(t *testing.T) {
 		"three":                  {"{sentinel: {enabled: true}, master: {replicaCount: 3}}", "never", "true"},
 		"three without volumes":  {"{sentinel: {enabled: true}, master: {replicaCount: 3, persistence: {enabled: false}}}", "never", "false"},
 		"replicas with volumes":  {"{sentinel: {enabled: true}, replica: {persistence: {enabled: true}}}", "auto", "true"},
-		"three without replicas": {"{sentinel: {enabled: true}, master: {replicaCount: 3}, replica: {replicaCount: 0}, safety: {minReplicasToWrite: 1}}", "never", "true"},
+		"three without replicas": {"{sentinel: {enabled: true}, master: {replicaCount: 3}, replica: {replicaCount: 0}, minReplicasToWrite: 1}", "never", "true"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -11,7 +11,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	apps "k8s.io/api/apps/v1"
 	core "k8s.io/api/core/v1"
 )
 
@@ -127,15 +126,6 @@ func TestServiceTypes(t *testing.T) {
 			got = append(got, string(get[*core.Service](t, all, "rel-valkey-"+name).Spec.Type))
 		}
 		require.Equal(t, want, strings.Join(got, " "), values)
-	}
-}
-
-// TestPodManagementPolicy checks that Sentinels always start together: they get ready when there is a master.
-func TestPodManagementPolicy(t *testing.T) {
-	t.Parallel()
-	all := rendering{values: "{podManagementPolicy: OrderedReady, replica: {podManagementPolicy: Parallel}, sentinel: {enabled: true}}"}.objects(t)
-	for role, want := range map[string]apps.PodManagementPolicyType{"master": "OrderedReady", "replica": "Parallel", "sentinel": "Parallel"} {
-		require.Equal(t, want, get[*apps.StatefulSet](t, all, "rel-valkey-"+role).Spec.PodManagementPolicy)
 	}
 }
 

@@ -74,7 +74,7 @@ func TestEmptyVolumeWhileNobodyAnswers(t *testing.T) {
 			r := alone(t, release.Options{BootstrapWait: 2 * time.Second}, silence.away)
 			release.Eventually(t, release.Patience, "a reason that names the pod and a remedy, also in the log", func() error {
 				status, err := r.Master.Status()
-				return errors.Join(err, mentions(status.Reason, r.Replicas[0].Name), mentions(status.Reason, "safety.emptyMaster"), mentions(r.Master.Log(), status.Reason))
+				return errors.Join(err, mentions(status.Reason, r.Replicas[0].Name), mentions(status.Reason, "failover.policy"), mentions(r.Master.Log(), status.Reason))
 			})
 			require.Equal(t, "1", r.Master.Metric("valkey_holding"))
 			release.Throughout(t, 3*time.Second, "a pod that holds", func() error {

@@ -149,7 +149,7 @@ func TestExternalPromotionOutlivesTheMaster(t *testing.T) {
 				old := release.RunOutside(t, engineNamed(t, "redis-7.0"), oldPassword, "")
 				load := oldLoad(t, old)
 				options := copyOptions(t, "valkey-9.1", persistence)
-				options.Env = map[string]string{"DISKLESS_SYNC_DELAY": delay}
+				options.Configuration += "\nrepl-diskless-sync-delay " + delay
 				r := release.New(t, options)
 				r.WaitAcknowledged(load, 200)
 				r.Follow(old)

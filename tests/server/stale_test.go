@@ -142,7 +142,7 @@ func TestPromotedReplicaThatWasLostIsNotJoined(t *testing.T) {
 			t.Parallel()
 			r := release.Run(t, release.Options{
 				Replicas: 2, BootstrapWait: 2 * time.Second, Password: password,
-				Env: map[string]string{"DISKLESS_SYNC_DELAY": "3"},
+				Configuration: "repl-diskless-sync-delay 3",
 			})
 			r.Fill("old", 100, 100)
 			r.Master.KillServer()

@@ -66,9 +66,9 @@ func TestTakeoverIsDisturbed(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			r := release.Run(t, release.Options{
-				Replicas: 2,
-				Password: password,
-				Env:      map[string]string{"DISKLESS_SYNC_DELAY": "3"},
+				Replicas:      2,
+				Password:      password,
+				Configuration: "repl-diskless-sync-delay 3",
 			})
 			load := r.Load()
 			r.WaitReplicated(load, 100)

@@ -2,8 +2,8 @@
 auth:
   enabled: false
 persistenceMode: none
-safety:
-  emptyMaster: start
+failover:
+  policy: available
 commonConfiguration: |
   maxmemory 256mb
   maxmemory-policy allkeys-lru

@@ -3,11 +3,10 @@ global:
   defaultStorageClass: fast
 auth:
   password: "1234"
-safety:
-  minReplicasToWrite: 1
-  minReplicasMaxLag: 5s
-  maxLag: 5s
-  bootstrapWait: 1m30s
+minReplicasToWrite: 1
+timeouts:
+  replicaLag: 5s
+  missingPods: 1m30s
 master:
   persistence:
     existingClaim: "{{ .Release.Name }}-data"

@@ -121,7 +121,6 @@ master: &role
 replica:
   <<: *role
   replicaCount: 2
-  disklessSyncDelay: 2
   persistenceMode: rdb
   podAntiAffinityPreset: soft
   topologySpreadConstraints: []

@@ -3,9 +3,8 @@
 auth:
   existingSecret: failover-password
 durability: replicated
-safety:
-  minReplicasToWrite: 2
+minReplicasToWrite: 2
 replica:
   replicaCount: 4
-master:
-  failbackAfter: 5m
+timeouts:
+  failback: 5m

@@ -2,13 +2,12 @@
 auth:
   existingSecret: replicated-password
 durability: replicated
-durabilityTimeout: 500ms
-safety:
-  minReplicasToWrite: 1
+minReplicasToWrite: 1
+timeouts:
+  durability: 500ms
+  hold: 1m30s
 proxy:
-  holdTimeout: 1m30s
   maxConnections: 50000
-  maxPendingBytes: 4194304
 master:
   failback: never
   service:

@@ -3,8 +3,7 @@
 auth:
   existingSecret: sentinel-password
 durability: replicated
-safety:
-  minReplicasToWrite: 1
+minReplicasToWrite: 1
 containerPorts:
   sentinel: 7379
 master:
@@ -13,7 +12,7 @@ master:
     size: 20Gi
 replica:
   replicaCount: 1
-  priority: 0
+  lastResort: true
 sentinel:
   enabled: true
   replicaCount: 5

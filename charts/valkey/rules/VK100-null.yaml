@@ -5,7 +5,7 @@ check: |
     "architecture" "auth" "auth.enabled" "containerPorts" "engine" "entrypoint" "entrypoint.image" "entrypoint.image.repository"
     "image" "image.repository" "master" "metrics" "metrics.podMonitor" "metrics.service" "metrics.service.ports"
     "metrics.service.ports.http" "metrics.serviceMonitor" "networkPolicy" "networkPolicy.enabled" "networkPolicy.metrics"
-    "pdb" "persistence" "persistence.accessModes" "persistence.size" "replica" "safety" "sentinel" "service" "service.headless"
+    "pdb" "persistence" "persistence.accessModes" "persistence.size" "replica" "sentinel" "service" "service.headless"
     "service.nodePorts" "service.ports" "service.ports.sentinel" "service.ports.valkey" "service.type" "serviceAccount"
   }}
   {{- range $role := splitList "," (include "valkey.roles" .) }}

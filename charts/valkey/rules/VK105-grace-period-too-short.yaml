@@ -32,8 +32,8 @@ bad:
     replica:
       terminationGracePeriodSeconds: 0 # <- here
   - |
-    proxy:
-      holdTimeout: 1m1500ms
+    timeouts:
+      hold: 1m1500ms
     replica:
       terminationGracePeriodSeconds: 98 # <- here
   - |
@@ -51,8 +51,8 @@ bad:
       terminationGracePeriodSeconds: 9 # <- here
 good:
   - |
-    proxy:
-      holdTimeout: 1m1500ms
+    timeouts:
+      hold: 1m1500ms
     replica:
       terminationGracePeriodSeconds: 99
   - |

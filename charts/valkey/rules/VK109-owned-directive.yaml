@@ -7,8 +7,8 @@ check: |
   {{- end }}
   {{- $spoken := list "acl" "auth" "bgsave" "client" "config" "dbsize" "exec" "failover" "hello" "info" "multi" "ping" "psync" "replconf" "replicaof" "role" "save" "shutdown" "slaveof" "sync" "wait" }}
   {{- if include "valkey.sentinel" . }}
-  {{- $_ := set $owned "replica-priority" "set replica.priority instead" }}
-  {{- $_ := set $owned "slave-priority" "set replica.priority instead" }}
+  {{- $_ := set $owned "replica-priority" "set replica.lastResort instead" }}
+  {{- $_ := set $owned "slave-priority" "set replica.lastResort instead" }}
   {{- $spoken = concat $spoken (list "publish" "subscribe") }}
   {{- end }}
   {{- $master := .Values.master | default dict }}

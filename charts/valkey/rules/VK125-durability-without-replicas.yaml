@@ -6,7 +6,7 @@ check: |
   {{- end }}
 fix: have two replicas or more, or set durability to async
 doc: |
-  With `durability: replicated`, a write is acknowledged once `safety.minReplicasToWrite`
+  With `durability: replicated`, a write is acknowledged once `minReplicasToWrite`
   replicas have it. If that is 0, half of the replicas must have it, and at least one.
   Without a replica, every write would fail.
 bad:
@@ -19,5 +19,4 @@ good:
     durability: replicated
   - |
     durability: replicated
-    safety:
-      minReplicasToWrite: 1
+    minReplicasToWrite: 1

@@ -19,8 +19,7 @@ bad:
     architecture: standalone
   - |
     durability: replicated # <- here
-    safety:
-      minReplicasToWrite: 1
+    minReplicasToWrite: 1
     master:
       service:
         routing: direct
@@ -32,5 +31,4 @@ good:
         routing: direct
   - |
     durability: replicated
-    safety:
-      minReplicasToWrite: 1
+    minReplicasToWrite: 1

@@ -1,18 +1,14 @@
 id: VK127
 title: A duration that is too short
 check: |
-  {{- $least := dict "safety.maxLag" "1s" "safety.minReplicasMaxLag" "1s" }}
+  {{- $least := dict "replicaLag" "1s" }}
   {{- if eq (include "valkey.routing" .) "proxy" }}
-  {{- $least = merge $least (dict "proxy.holdTimeout" "100ms" "proxy.maxStaleness" "100ms" "durabilityTimeout" "10ms") }}
+  {{- $least = merge $least (dict "hold" "100ms" "staleReads" "100ms" "durability" "10ms") }}
   {{- end }}
-  {{- range $path, $shortest := $least }}
-  {{- $at := $.Values }}
-  {{- range splitList "." $path }}
-  {{- $at = kindIs "map" $at | ternary (dig . nil (kindIs "map" $at | ternary $at dict)) nil }}
-  {{- end }}
-  {{- if $at }}
-  {{- if lt (int64 (include "valkey.milliseconds" $at)) (int64 (include "valkey.milliseconds" $shortest)) }}
-  {{ $path }}: {{ $at }} is shorter than {{ $shortest }}, the least that works
+  {{- range $key, $shortest := $least }}
+  {{- with get ($.Values.timeouts | default dict) $key }}
+  {{- if lt (int64 (include "valkey.milliseconds" .)) (int64 (include "valkey.milliseconds" $shortest)) }}
+  timeouts.{{ $key }}: {{ . }} is shorter than the minimum of {{ $shortest }}
   {{- end }}
   {{- end }}
   {{- end }}
@@ -22,16 +18,16 @@ doc: |
   the pods would consider a running master dead, or turn clients away for no reason.
 bad:
   - |
-    proxy:
-      holdTimeout: 0s # <- here
+    timeouts:
+      hold: 0s # <- here
   - |
-    safety:
-      maxLag: 500ms # <- here
+    timeouts:
+      replicaLag: 500ms # <- here
 good:
   - |
-    proxy:
-      holdTimeout: 250ms
+    timeouts:
+      hold: 250ms
   - |
     architecture: standalone
-    proxy:
-      holdTimeout: 10ms
+    timeouts:
+      hold: 10ms

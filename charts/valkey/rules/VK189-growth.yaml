@@ -14,8 +14,8 @@ check: |
   {{- end }}
   {{- $copies := include "valkey.copies" . | int }}
   {{- $confirms := div (add $copies 1 (int .Values.cluster.replicasPerShard)) 2 | int }}
-  {{- if and (eq (toString .Values.durability) "replicated") (not (int (.Values.safety | default dict).minReplicasToWrite)) (gt $confirms $copies) }}
-  safety.minReplicasToWrite: with the first shard, {{ $confirms }} replicas would have to confirm each write, and only {{ $copies }} have the data at first. Set a number
+  {{- if and (eq (toString .Values.durability) "replicated") (not (int .Values.minReplicasToWrite)) (gt $confirms $copies) }}
+  minReplicasToWrite: with the first shard, {{ $confirms }} replicas would have to confirm each write, and only {{ $copies }} have the data at first. Set a number
   {{- end }}
   {{- if (.Values.restore | default dict).from }}
   restore.from: the new shards would begin with that backup

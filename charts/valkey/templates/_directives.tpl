@@ -320,26 +320,25 @@ include name a ConfigMap or a Secret with existingConfigmap or existingConfigSec
 logfile logs go to the standard output
 masterauth set auth.password or auth.existingSecret instead
 masteruser replicas log in as a user of their own
-min-replicas-max-lag set safety.minReplicasMaxLag instead
-min-replicas-to-write set safety.minReplicasToWrite instead
-min-slaves-max-lag set safety.minReplicasMaxLag instead
-min-slaves-to-write set safety.minReplicasToWrite instead
+min-replicas-max-lag set timeouts.replicaLag instead
+min-replicas-to-write set minReplicasToWrite instead
+min-slaves-max-lag set timeouts.replicaLag instead
+min-slaves-to-write set minReplicasToWrite instead
 pidfile the server is a child of the entrypoint
 port set containerPorts.valkey instead
 primaryauth set auth.password or auth.existingSecret instead
 primaryuser replicas log in as a user of their own
 protected-mode auth and networkPolicy say who may do what
-repl-diskless-sync-delay set replica.disklessSyncDelay instead
 replica-announce-ip pods announce their own address
 replica-announce-port pods announce their own port
 replica-read-only a write to a replica is lost
-replica-serve-stale-data replicas answer while there is no master; safety.maxLag says for how long they are ready
+replica-serve-stale-data replicas answer while there is no master; timeouts.replicaLag says for how long they are ready
 replicaof the entrypoint decides who follows whom
 requirepass set auth.password or auth.existingSecret instead
 slave-announce-ip pods announce their own address
 slave-announce-port pods announce their own port
 slave-read-only a write to a replica is lost
-slave-serve-stale-data replicas answer while there is no master; safety.maxLag says for how long they are ready
+slave-serve-stale-data replicas answer while there is no master; timeouts.replicaLag says for how long they are ready
 slaveof the entrypoint decides who follows whom
 supervised the server is a child of the entrypoint
 tls-alt-cert-file a release has one certificate, that of tls.existingSecret

@@ -8,7 +8,7 @@ of them would restart all pods.
 - name: ENTRYPOINT_DATA_VOLUME
   value: {{ .values.persistence.enabled | quote }}
 - name: ENTRYPOINT_BOOTSTRAP_WAIT
-  value: {{ .root.Values.safety.bootstrapWait | default "30s" | quote }}
+  value: {{ (.root.Values.timeouts | default dict).missingPods | default "30s" | quote }}
 {{- else }}
 {{ include "valkey.serverEnvironment" . }}
 {{- end }}
@@ -117,6 +117,7 @@ Sentinels are told of each other by the same names as clients, and stay inside.
 {{- define "valkey.serverEnvironment" -}}
 {{- $root := .root -}}
 {{- $values := .values -}}
+{{- $timeouts := $root.Values.timeouts | default dict -}}
 - name: ENTRYPOINT_LOCATION_FILE
   value: {{ printf "/etc/valkey/location/%s" (include "valkey.locationName" $root) | quote }}
 {{- if ne $root.Values.architecture "standalone" }}
@@ -135,20 +136,16 @@ Sentinels are told of each other by the same names as clients, and stay inside.
   value: {{ $values.persistence.enabled | quote }}
 - name: ENTRYPOINT_REPLICA_VOLUMES
   value: {{ include "valkey.replicaVolumes" $root | quote }}
-{{- if ne .role "cluster" }}
-- name: ENTRYPOINT_DISKLESS_SYNC_DELAY
-  value: {{ int $root.Values.replica.disklessSyncDelay | quote }}
-{{- end }}
+{{- if and (eq (toString ($root.Values.failover | default dict).policy) "available") (not (include "valkey.failover" $root)) }}
 - name: ENTRYPOINT_EMPTY_MASTER
-  value: {{ $root.Values.safety.emptyMaster | default "hold" | quote }}
+  value: start
+{{- end }}
 - name: ENTRYPOINT_BOOTSTRAP_WAIT
-  value: {{ $root.Values.safety.bootstrapWait | default "30s" | quote }}
+  value: {{ $timeouts.missingPods | default "30s" | quote }}
 - name: ENTRYPOINT_MAX_LAG
-  value: {{ $root.Values.safety.maxLag | default "10s" | quote }}
+  value: {{ $timeouts.replicaLag | default "10s" | quote }}
 - name: ENTRYPOINT_MIN_REPLICAS_TO_WRITE
-  value: {{ int $root.Values.safety.minReplicasToWrite | quote }}
-- name: ENTRYPOINT_MIN_REPLICAS_MAX_LAG
-  value: {{ $root.Values.safety.minReplicasMaxLag | default "10s" | quote }}
+  value: {{ int $root.Values.minReplicasToWrite | quote }}
 {{- if eq (include "valkey.routing" $root) "proxy" }}
 {{ include "valkey.mastershipEnvironment" $root }}
 {{- end }}
@@ -160,8 +157,7 @@ Sentinels are told of each other by the same names as clients, and stay inside.
   value: {{ . | quote }}
 {{ include "valkey.storeEnvironment" $root }}
 {{- end }}
-{{- /* As text: null, with `--reuse-values`, is no 0. */}}
-{{- if and (eq .role "replica") (include "valkey.failover" $root) (eq (toString $values.priority) "0") }}
+{{- if and (eq .role "replica") (include "valkey.failover" $root) $values.lastResort }}
 - name: ENTRYPOINT_PRIORITY
   value: "0"
 {{- end }}
@@ -218,32 +214,31 @@ certificate often only the full one.
 {{/* valkey.mastershipEnvironment: the entrypoint's settings where mastership moves */}}
 {{- define "valkey.mastershipEnvironment" -}}
 {{- $proxy := .Values.proxy | default dict -}}
+{{- $timeouts := .Values.timeouts | default dict -}}
 {{- $failover := .Values.failover | default dict -}}
 {{- $durability := .Values.durability | default "async" -}}
 {{- $failback := include "valkey.failback" . -}}
 - name: ENTRYPOINT_PROXY_ADDRESS
   value: {{ include "valkey.proxyPort" . | printf ":%s" | quote }}
 - name: ENTRYPOINT_PROXY_HOLD_TIMEOUT
-  value: {{ $proxy.holdTimeout | default "5s" | quote }}
+  value: {{ $timeouts.hold | default "5s" | quote }}
 - name: ENTRYPOINT_PROXY_MAX_CONNECTIONS
   value: {{ int ($proxy.maxConnections | default 10000) | quote }}
-- name: ENTRYPOINT_PROXY_MAX_PENDING
-  value: {{ int ($proxy.maxPendingBytes | default 1048576) | quote }}
 {{- if eq ($proxy.readFrom | default "master") "replica" }}
 - name: ENTRYPOINT_PROXY_MAX_STALENESS
-  value: {{ $proxy.maxStaleness | default "3s" | quote }}
+  value: {{ $timeouts.staleReads | default "3s" | quote }}
 {{- end }}
 - name: ENTRYPOINT_DURABILITY
   value: {{ $durability }}
 {{- if eq $durability "replicated" }}
 - name: ENTRYPOINT_DURABILITY_TIMEOUT
-  value: {{ .Values.durabilityTimeout | default "2s" | quote }}
+  value: {{ $timeouts.durability | default "2s" | quote }}
 {{- end }}
 - name: ENTRYPOINT_FAILBACK
   value: {{ $failback }}
 {{- if and (eq $failback "auto") (ne .Values.architecture "cluster") }}
 - name: ENTRYPOINT_FAILBACK_AFTER
-  value: {{ .Values.master.failbackAfter | default "60s" | quote }}
+  value: {{ $timeouts.failback | default "60s" | quote }}
 {{- end }}
 {{- if include "valkey.failover" . }}
 - name: ENTRYPOINT_FAILOVER

@@ -126,8 +126,7 @@ valkey.confirms: how many replicas confirm a write with `durability: replicated`
 entrypoint counts them in the same way.
 */}}
 {{- define "valkey.confirms" -}}
-{{- $safety := .Values.safety | default dict -}}
-{{- int $safety.minReplicasToWrite | default (max 1 (div (int (include "valkey.copies" .)) 2)) -}}
+{{- int .Values.minReplicasToWrite | default (max 1 (div (int (include "valkey.copies" .)) 2)) -}}
 {{- end -}}
 
 {{/*
@@ -169,11 +168,11 @@ replicas is no part of it: another one would restart all pods.
 {{- if eq .role "sentinel" -}}
 {{- $end = list 5 "to end" -}}
 {{- else if eq (include "valkey.routing" .root) "proxy" -}}
-{{- $proxy := .root.Values.proxy | default dict -}}
+{{- $timeouts := .root.Values.timeouts | default dict -}}
 {{- $parts = list
   (list 15 "to hand over")
   (list 2 "until clients find other pods")
-  (list (include "valkey.seconds" ($proxy.holdTimeout | default "5s")) "for what they began (proxy.holdTimeout)")
+  (list (include "valkey.seconds" ($timeouts.hold | default "5s")) "for what they began (timeouts.hold)")
 -}}
 {{- else if ne .root.Values.architecture "standalone" -}}
 {{- $parts = list (list 10 "for replicas to catch up") -}}

@@ -16,7 +16,7 @@ mappings in the second list are merged.
 {{- range $key := list
   "affinity" "customLivenessProbe" "customReadinessProbe" "customStartupProbe" "extraEnvVars" "extraEnvVarsCM" "extraEnvVarsSecret"
   "extraVolumeMounts" "extraVolumes" "hostAliases" "initContainers" "lifecycleHooks" "nodeSelector" "podAntiAffinityPreset"
-  "podManagementPolicy" "priorityClassName" "resources" "runtimeClassName" "schedulerName" "sidecars" "terminationGracePeriodSeconds" "tolerations"
+  "priorityClassName" "resources" "runtimeClassName" "schedulerName" "sidecars" "terminationGracePeriodSeconds" "tolerations"
   "topologySpreadConstraints" "topologySpreadPreset" "updateStrategy"
 -}}
 {{- if kindIs "invalid" (index $settings $key) -}}

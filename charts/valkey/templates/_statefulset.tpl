@@ -14,15 +14,14 @@ matters in an upgrade. So the next one knows what the values change, whatever ot
 
 {{/*
 valkey.statefulSet: dict "root" "role" "values", and "shard": the spec of a StatefulSet.
-podManagementPolicy is fixed for Sentinels and shards: a pod only becomes ready once there is a master,
-and for that most of them have to be up.
+Pods start in parallel: one only becomes ready once there is a master, and for that most of them have to be up.
 */}}
 {{- define "valkey.statefulSet" -}}
 {{- with include "valkey.podCount" . }}
 replicas: {{ . }}
 {{- end }}
 serviceName: {{ include "valkey.headlessName" . | quote }}
-podManagementPolicy: {{ has .role (list "master" "replica") | ternary .values.podManagementPolicy "" | default "Parallel" }}
+podManagementPolicy: Parallel
 {{- with .values.updateStrategy }}
 updateStrategy:
   {{- toYaml . | nindent 2 }}

@@ -127,7 +127,8 @@ volumeClaimTemplates:
     spec:
       accessModes:
         {{- toYaml $persistence.accessModes | nindent 8 }}
-      {{- with $persistence.storageClass | default (.root.Values.global | default dict).defaultStorageClass }}
+      {{- $global := .root.Values.global | default dict }}
+      {{- with $persistence.storageClass | default $global.defaultStorageClass | default $global.storageClass }}
       storageClassName: {{ eq . "-" | ternary "" . | quote }}
       {{- end }}
       resources:

@@ -9,15 +9,13 @@ bad:
       replicaCount: 1 # <- here
   - |
     durability: replicated
-    safety:
-      minReplicasToWrite: 2 # <- here
+    minReplicasToWrite: 2 # <- here
 good:
   - |
     durability: replicated
   - |
     durability: replicated
-    safety:
-      minReplicasToWrite: 2
+    minReplicasToWrite: 2
     replica:
       replicaCount: 3
   - |

@@ -28,7 +28,7 @@ together:
   unread: master
   each: [configuration, disableCommands, extraFlags, containerPorts]
   never: [service]
-  once: [replicaCount, podManagementPolicy, pdb.minAvailable]
+  once: [replicaCount, pdb.minAvailable]
 same:
   - global.imagePullSecrets
   - global.defaultStorageClass
@@ -106,7 +106,6 @@ moved:
     to: ["externalMaster.{host,port}"]
     as: only-if-enabled
     note: until the release is promoted; log in there with externalMaster.existingSecret
-  replica.podManagementPolicy: {as: not-empty}
   "{master,replica,sentinel}.annotations": "{master,replica,sentinel}.annotations"
   "{master,replica}.persistence.{medium,sizeLimit,existingClaim}": {as: not-empty}
   sentinel.persistence.{medium,sizeLimit}: {as: not-empty}
@@ -211,6 +210,8 @@ absent:
   - why: names of pods are always used
     keys: [useHostnames, nameResolutionThreshold, nameResolutionTimeout]
 needless:
+  - why: pods start at the same time
+    keys: [replica.podManagementPolicy]
   - why: users are there as soon as they are named
     keys: [auth.acl.enabled]
   - why: keys are exchanged by elliptic curves

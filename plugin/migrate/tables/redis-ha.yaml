@@ -119,7 +119,7 @@ absent:
       - haproxy.{tests,IPv6,networkPolicy}
       - haproxy.readOnly.enabled
       - haproxy.service.externalIPs
-  - why: with a replica that is never master there is replica.priority, for all of them
+  - why: with a replica that is never master there is replica.lastResort, for all of them
     keys: [ro_replicas]
   - why: the server is started by the entrypoint, which takes no other command and needs no shell
     keys: [redis.customCommand, redis.customArgs, sentinel.customCommand, sentinel.customArgs, redis.lifecycle]
@@ -227,14 +227,10 @@ added:
     if: ["redis.disableCommands!=[]"]
     unless: [redis.disableCommands, redis.customConfig]
     why: clients could not run these two commands
-  - key: safety.minReplicasToWrite
+  - key: minReplicasToWrite
     value: 1
     unless: [redis.config.min-replicas-to-write, redis.customConfig]
     why: a master without a replica refused writes
-  - key: safety.minReplicasMaxLag
-    value: 5s
-    unless: [redis.config.min-replicas-max-lag, redis.customConfig]
-    why: the lag up to which a replica counted
   - key: master.podAntiAffinityPreset
     value: hard
     unless: [hardAntiAffinity, affinity, additionalAffinities]

@@ -107,8 +107,8 @@ moved:
   auth.aclConfig: {to: [auth.acl.users], as: acl-file}
   replica.enabled: {to: [architecture], words: {true: replication, false: standalone}}
   replica.replicas: {to: [replica.replicaCount], as: one-less}
-  replica.minReplicasToWrite: {to: [safety.minReplicasToWrite], needs: [replica.enabled]}
-  replica.minReplicasMaxLag: {to: [safety.minReplicasMaxLag], as: seconds, needs: [replica.minReplicasToWrite]}
+  replica.minReplicasToWrite: {to: [minReplicasToWrite], needs: [replica.enabled]}
+  replica.minReplicasMaxLag: {to: [timeouts.replicaLag], as: seconds, needs: [replica.minReplicasToWrite]}
   replica.persistentVolumeClaimRetentionPolicy.{whenDeleted,whenScaled}:
     to:
       - master.persistentVolumeClaimRetentionPolicy.{whenDeleted,whenScaled}

@@ -1,6 +1,6 @@
 title: Fewer replicas than writes need
 doc: |
-  If replicas have to confirm writes (`safety.minReplicasToWrite`), every write fails while
+  If replicas have to confirm writes (`minReplicasToWrite`), every write fails while
   there are too few of them. The values are already checked for that. This rule also finds
   what was patched after rendering.
 bad:

@@ -427,7 +427,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"401be126","volumeClaimTemplates":"12ae32cb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"be3b793e","volumeClaimTemplates":"12ae32cb"}'
 spec:
   replicas: 1
   serviceName: "rel-valkey-master-headless"
@@ -598,26 +598,18 @@ spec:
               value: "false"
             - name: ENTRYPOINT_REPLICA_VOLUMES
               value: "false"
-            - name: ENTRYPOINT_DISKLESS_SYNC_DELAY
-              value: "0"
-            - name: ENTRYPOINT_EMPTY_MASTER
-              value: "start"
             - name: ENTRYPOINT_BOOTSTRAP_WAIT
               value: "30s"
             - name: ENTRYPOINT_MAX_LAG
               value: "10s"
             - name: ENTRYPOINT_MIN_REPLICAS_TO_WRITE
               value: "0"
-            - name: ENTRYPOINT_MIN_REPLICAS_MAX_LAG
-              value: "10s"
             - name: ENTRYPOINT_PROXY_ADDRESS
               value: ":6380"
             - name: ENTRYPOINT_PROXY_HOLD_TIMEOUT
               value: "5s"
             - name: ENTRYPOINT_PROXY_MAX_CONNECTIONS
               value: "10000"
-            - name: ENTRYPOINT_PROXY_MAX_PENDING
-              value: "1048576"
             - name: ENTRYPOINT_DURABILITY
               value: async
             - name: ENTRYPOINT_FAILBACK
@@ -625,7 +617,7 @@ spec:
             - name: ENTRYPOINT_FAILOVER
               value: "true"
             - name: ENTRYPOINT_FAILOVER_POLICY
-              value: safe
+              value: available
             - name: ENTRYPOINT_GRACE_PERIOD
               value: "600s"
             - name: ENTRYPOINT_LOG_LEVEL
@@ -739,7 +731,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"1e0fa928","volumeClaimTemplates":"12ae32cb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"afcfae5a","volumeClaimTemplates":"12ae32cb"}'
 spec:
   replicas: 0
   serviceName: "rel-valkey-replica-headless"
@@ -910,26 +902,18 @@ spec:
               value: "false"
             - name: ENTRYPOINT_REPLICA_VOLUMES
               value: "false"
-            - name: ENTRYPOINT_DISKLESS_SYNC_DELAY
-              value: "0"
-            - name: ENTRYPOINT_EMPTY_MASTER
-              value: "start"
             - name: ENTRYPOINT_BOOTSTRAP_WAIT
               value: "30s"
             - name: ENTRYPOINT_MAX_LAG
               value: "10s"
             - name: ENTRYPOINT_MIN_REPLICAS_TO_WRITE
               value: "0"
-            - name: ENTRYPOINT_MIN_REPLICAS_MAX_LAG
-              value: "10s"
             - name: ENTRYPOINT_PROXY_ADDRESS
               value: ":6380"
             - name: ENTRYPOINT_PROXY_HOLD_TIMEOUT
               value: "5s"
             - name: ENTRYPOINT_PROXY_MAX_CONNECTIONS
               value: "10000"
-            - name: ENTRYPOINT_PROXY_MAX_PENDING
-              value: "1048576"
             - name: ENTRYPOINT_DURABILITY
               value: async
             - name: ENTRYPOINT_FAILBACK
@@ -937,7 +921,7 @@ spec:
             - name: ENTRYPOINT_FAILOVER
               value: "true"
             - name: ENTRYPOINT_FAILOVER_POLICY
-              value: safe
+              value: available
             - name: ENTRYPOINT_GRACE_PERIOD
               value: "600s"
             - name: ENTRYPOINT_LOG_LEVEL

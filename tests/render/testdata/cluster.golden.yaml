@@ -482,7 +482,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"c1e868db","serviceName":"22ba8f57","template":"da9d3b32","volumeClaimTemplates":"ec5f584d"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"c1e868db","serviceName":"22ba8f57","template":"b66f75cd","volumeClaimTemplates":"ec5f584d"}'
 spec:
   replicas: 3
   serviceName: "rel-valkey-cluster-headless"
@@ -665,24 +665,18 @@ spec:
               value: "true"
             - name: ENTRYPOINT_REPLICA_VOLUMES
               value: "true"
-            - name: ENTRYPOINT_EMPTY_MASTER
-              value: "hold"
             - name: ENTRYPOINT_BOOTSTRAP_WAIT
               value: "30s"
             - name: ENTRYPOINT_MAX_LAG
               value: "10s"
             - name: ENTRYPOINT_MIN_REPLICAS_TO_WRITE
               value: "0"
-            - name: ENTRYPOINT_MIN_REPLICAS_MAX_LAG
-              value: "10s"
             - name: ENTRYPOINT_PROXY_ADDRESS
               value: ":6380"
             - name: ENTRYPOINT_PROXY_HOLD_TIMEOUT
               value: "5s"
             - name: ENTRYPOINT_PROXY_MAX_CONNECTIONS
               value: "10000"
-            - name: ENTRYPOINT_PROXY_MAX_PENDING
-              value: "1048576"
             - name: ENTRYPOINT_DURABILITY
               value: async
             - name: ENTRYPOINT_FAILBACK
@@ -842,7 +836,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"f2640453","serviceName":"22ba8f57","template":"8a10f74a","volumeClaimTemplates":"ac8adfe4"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"f2640453","serviceName":"22ba8f57","template":"87a8305a","volumeClaimTemplates":"ac8adfe4"}'
 spec:
   replicas: 3
   serviceName: "rel-valkey-cluster-headless"
@@ -1025,24 +1019,18 @@ spec:
               value: "true"
             - name: ENTRYPOINT_REPLICA_VOLUMES
               value: "true"
-            - name: ENTRYPOINT_EMPTY_MASTER
-              value: "hold"
             - name: ENTRYPOINT_BOOTSTRAP_WAIT
               value: "30s"
             - name: ENTRYPOINT_MAX_LAG
               value: "10s"
             - name: ENTRYPOINT_MIN_REPLICAS_TO_WRITE
               value: "0"
-            - name: ENTRYPOINT_MIN_REPLICAS_MAX_LAG
-              value: "10s"
             - name: ENTRYPOINT_PROXY_ADDRESS
               value: ":6380"
             - name: ENTRYPOINT_PROXY_HOLD_TIMEOUT
               value: "5s"
             - name: ENTRYPOINT_PROXY_MAX_CONNECTIONS
               value: "10000"
-            - name: ENTRYPOINT_PROXY_MAX_PENDING
-              value: "1048576"
             - name: ENTRYPOINT_DURABILITY
               value: async
             - name: ENTRYPOINT_FAILBACK
@@ -1202,7 +1190,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"90ddbb3f","serviceName":"22ba8f57","template":"f5a899ae","volumeClaimTemplates":"eb0dfa6e"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"90ddbb3f","serviceName":"22ba8f57","template":"e05453f8","volumeClaimTemplates":"eb0dfa6e"}'
 spec:
   replicas: 3
   serviceName: "rel-valkey-cluster-headless"
@@ -1385,24 +1373,18 @@ spec:
               value: "true"
             - name: ENTRYPOINT_REPLICA_VOLUMES
               value: "true"
-            - name: ENTRYPOINT_EMPTY_MASTER
-              value: "hold"
             - name: ENTRYPOINT_BOOTSTRAP_WAIT
               value: "30s"
             - name: ENTRYPOINT_MAX_LAG
               value: "10s"
             - name: ENTRYPOINT_MIN_REPLICAS_TO_WRITE
               value: "0"
-            - name: ENTRYPOINT_MIN_REPLICAS_MAX_LAG
-              value: "10s"
             - name: ENTRYPOINT_PROXY_ADDRESS
               value: ":6380"
             - name: ENTRYPOINT_PROXY_HOLD_TIMEOUT
               value: "5s"
             - name: ENTRYPOINT_PROXY_MAX_CONNECTIONS
               value: "10000"
-            - name: ENTRYPOINT_PROXY_MAX_PENDING
-              value: "1048576"
             - name: ENTRYPOINT_DURABILITY
               value: async
             - name: ENTRYPOINT_FAILBACK

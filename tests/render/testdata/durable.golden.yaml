@@ -448,7 +448,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"94dd3764","volumeClaimTemplates":"12ae32cb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"cbe622df","volumeClaimTemplates":"12ae32cb"}'
 spec:
   replicas: 1
   serviceName: "rel-valkey-master-headless"
@@ -625,26 +625,18 @@ spec:
               value: "true"
             - name: ENTRYPOINT_REPLICA_VOLUMES
               value: "true"
-            - name: ENTRYPOINT_DISKLESS_SYNC_DELAY
-              value: "0"
-            - name: ENTRYPOINT_EMPTY_MASTER
-              value: "hold"
             - name: ENTRYPOINT_BOOTSTRAP_WAIT
               value: "1m30s"
             - name: ENTRYPOINT_MAX_LAG
               value: "5s"
             - name: ENTRYPOINT_MIN_REPLICAS_TO_WRITE
               value: "1"
-            - name: ENTRYPOINT_MIN_REPLICAS_MAX_LAG
-              value: "5s"
             - name: ENTRYPOINT_PROXY_ADDRESS
               value: ":6380"
             - name: ENTRYPOINT_PROXY_HOLD_TIMEOUT
               value: "5s"
             - name: ENTRYPOINT_PROXY_MAX_CONNECTIONS
               value: "10000"
-            - name: ENTRYPOINT_PROXY_MAX_PENDING
-              value: "1048576"
             - name: ENTRYPOINT_DURABILITY
               value: async
             - name: ENTRYPOINT_FAILBACK
@@ -784,7 +776,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"f7bc8452","volumeClaimTemplates":"7afd81cf"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"cecde3e5","volumeClaimTemplates":"7afd81cf"}'
 spec:
   replicas: 3
   serviceName: "rel-valkey-replica-headless"
@@ -961,26 +953,18 @@ spec:
               value: "true"
             - name: ENTRYPOINT_REPLICA_VOLUMES
               value: "true"
-            - name: ENTRYPOINT_DISKLESS_SYNC_DELAY
-              value: "0"
-            - name: ENTRYPOINT_EMPTY_MASTER
-              value: "hold"
             - name: ENTRYPOINT_BOOTSTRAP_WAIT
               value: "1m30s"
             - name: ENTRYPOINT_MAX_LAG
               value: "5s"
             - name: ENTRYPOINT_MIN_REPLICAS_TO_WRITE
               value: "1"
-            - name: ENTRYPOINT_MIN_REPLICAS_MAX_LAG
-              value: "5s"
             - name: ENTRYPOINT_PROXY_ADDRESS
               value: ":6380"
             - name: ENTRYPOINT_PROXY_HOLD_TIMEOUT
               value: "5s"
             - name: ENTRYPOINT_PROXY_MAX_CONNECTIONS
               value: "10000"
-            - name: ENTRYPOINT_PROXY_MAX_PENDING
-              value: "1048576"
             - name: ENTRYPOINT_DURABILITY
               value: async
             - name: ENTRYPOINT_FAILBACK

@@ -563,7 +563,7 @@ metadata:
     "true": "true"
   annotations:
     cost-center: "1000000"
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"5e533f1d","serviceName":"5f3425e4","template":"f88b1ea0","volumeClaimTemplates":"2f6170b8"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"5e533f1d","serviceName":"5f3425e4","template":"4ec5315e","volumeClaimTemplates":"2f6170b8"}'
     statefulset: "1"
 spec:
   replicas: 1
@@ -752,26 +752,18 @@ spec:
               value: "true"
             - name: ENTRYPOINT_REPLICA_VOLUMES
               value: "false"
-            - name: ENTRYPOINT_DISKLESS_SYNC_DELAY
-              value: "2"
-            - name: ENTRYPOINT_EMPTY_MASTER
-              value: "hold"
             - name: ENTRYPOINT_BOOTSTRAP_WAIT
               value: "30s"
             - name: ENTRYPOINT_MAX_LAG
               value: "10s"
             - name: ENTRYPOINT_MIN_REPLICAS_TO_WRITE
               value: "0"
-            - name: ENTRYPOINT_MIN_REPLICAS_MAX_LAG
-              value: "10s"
             - name: ENTRYPOINT_PROXY_ADDRESS
               value: ":6380"
             - name: ENTRYPOINT_PROXY_HOLD_TIMEOUT
               value: "5s"
             - name: ENTRYPOINT_PROXY_MAX_CONNECTIONS
               value: "10000"
-            - name: ENTRYPOINT_PROXY_MAX_PENDING
-              value: "1048576"
             - name: ENTRYPOINT_DURABILITY
               value: async
             - name: ENTRYPOINT_FAILBACK
@@ -955,7 +947,7 @@ metadata:
     "true": "true"
   annotations:
     cost-center: "1000000"
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a422bdd3","serviceName":"b6e9b353","template":"504c3dbb","volumeClaimTemplates":"12ae32cb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a422bdd3","serviceName":"b6e9b353","template":"1aea7cb9","volumeClaimTemplates":"12ae32cb"}'
     statefulset: "1"
 spec:
   replicas: 2
@@ -1152,26 +1144,18 @@ spec:
               value: "false"
             - name: ENTRYPOINT_REPLICA_VOLUMES
               value: "false"
-            - name: ENTRYPOINT_DISKLESS_SYNC_DELAY
-              value: "2"
-            - name: ENTRYPOINT_EMPTY_MASTER
-              value: "hold"
             - name: ENTRYPOINT_BOOTSTRAP_WAIT
               value: "30s"
             - name: ENTRYPOINT_MAX_LAG
               value: "10s"
             - name: ENTRYPOINT_MIN_REPLICAS_TO_WRITE
               value: "0"
-            - name: ENTRYPOINT_MIN_REPLICAS_MAX_LAG
-              value: "10s"
             - name: ENTRYPOINT_PROXY_ADDRESS
               value: ":6380"
             - name: ENTRYPOINT_PROXY_HOLD_TIMEOUT
               value: "5s"
             - name: ENTRYPOINT_PROXY_MAX_CONNECTIONS
               value: "10000"
-            - name: ENTRYPOINT_PROXY_MAX_PENDING
-              value: "1048576"
             - name: ENTRYPOINT_DURABILITY
               value: async
             - name: ENTRYPOINT_FAILBACK

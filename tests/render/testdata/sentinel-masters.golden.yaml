@@ -630,7 +630,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"1a9c5df0","volumeClaimTemplates":"ef1c3098"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"381bd5ce","volumeClaimTemplates":"ef1c3098"}'
 spec:
   replicas: 3
   serviceName: "rel-valkey-master-headless"
@@ -807,26 +807,18 @@ spec:
               value: "true"
             - name: ENTRYPOINT_REPLICA_VOLUMES
               value: "true"
-            - name: ENTRYPOINT_DISKLESS_SYNC_DELAY
-              value: "0"
-            - name: ENTRYPOINT_EMPTY_MASTER
-              value: "hold"
             - name: ENTRYPOINT_BOOTSTRAP_WAIT
               value: "30s"
             - name: ENTRYPOINT_MAX_LAG
               value: "10s"
             - name: ENTRYPOINT_MIN_REPLICAS_TO_WRITE
               value: "1"
-            - name: ENTRYPOINT_MIN_REPLICAS_MAX_LAG
-              value: "10s"
             - name: ENTRYPOINT_PROXY_ADDRESS
               value: ":6380"
             - name: ENTRYPOINT_PROXY_HOLD_TIMEOUT
               value: "5s"
             - name: ENTRYPOINT_PROXY_MAX_CONNECTIONS
               value: "10000"
-            - name: ENTRYPOINT_PROXY_MAX_PENDING
-              value: "1048576"
             - name: ENTRYPOINT_DURABILITY
               value: replicated
             - name: ENTRYPOINT_DURABILITY_TIMEOUT
@@ -991,7 +983,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"6a9dd5e1","volumeClaimTemplates":"12ae32cb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"7c496eb9","volumeClaimTemplates":"12ae32cb"}'
 spec:
   replicas: 1
   serviceName: "rel-valkey-replica-headless"
@@ -1168,26 +1160,18 @@ spec:
               value: "false"
             - name: ENTRYPOINT_REPLICA_VOLUMES
               value: "true"
-            - name: ENTRYPOINT_DISKLESS_SYNC_DELAY
-              value: "0"
-            - name: ENTRYPOINT_EMPTY_MASTER
-              value: "hold"
             - name: ENTRYPOINT_BOOTSTRAP_WAIT
               value: "30s"
             - name: ENTRYPOINT_MAX_LAG
               value: "10s"
             - name: ENTRYPOINT_MIN_REPLICAS_TO_WRITE
               value: "1"
-            - name: ENTRYPOINT_MIN_REPLICAS_MAX_LAG
-              value: "10s"
             - name: ENTRYPOINT_PROXY_ADDRESS
               value: ":6380"
             - name: ENTRYPOINT_PROXY_HOLD_TIMEOUT
               value: "5s"
             - name: ENTRYPOINT_PROXY_MAX_CONNECTIONS
               value: "10000"
-            - name: ENTRYPOINT_PROXY_MAX_PENDING
-              value: "1048576"
             - name: ENTRYPOINT_DURABILITY
               value: replicated
             - name: ENTRYPOINT_DURABILITY_TIMEOUT

@@ -522,7 +522,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"8fc5123a","volumeClaimTemplates":"8a127dfb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"660079cd","volumeClaimTemplates":"8a127dfb"}'
 spec:
   replicas: 1
   serviceName: "rel-valkey-master-headless"
@@ -699,26 +699,18 @@ spec:
               value: "true"
             - name: ENTRYPOINT_REPLICA_VOLUMES
               value: "false"
-            - name: ENTRYPOINT_DISKLESS_SYNC_DELAY
-              value: "0"
-            - name: ENTRYPOINT_EMPTY_MASTER
-              value: "hold"
             - name: ENTRYPOINT_BOOTSTRAP_WAIT
               value: "30s"
             - name: ENTRYPOINT_MAX_LAG
               value: "10s"
             - name: ENTRYPOINT_MIN_REPLICAS_TO_WRITE
               value: "0"
-            - name: ENTRYPOINT_MIN_REPLICAS_MAX_LAG
-              value: "10s"
             - name: ENTRYPOINT_PROXY_ADDRESS
               value: ":6380"
             - name: ENTRYPOINT_PROXY_HOLD_TIMEOUT
               value: "5s"
             - name: ENTRYPOINT_PROXY_MAX_CONNECTIONS
               value: "10000"
-            - name: ENTRYPOINT_PROXY_MAX_PENDING
-              value: "1048576"
             - name: ENTRYPOINT_DURABILITY
               value: async
             - name: ENTRYPOINT_FAILBACK
@@ -879,7 +871,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"08919dfc","volumeClaimTemplates":"12ae32cb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"3f85b0c0","volumeClaimTemplates":"12ae32cb"}'
 spec:
   replicas: 2
   serviceName: "rel-valkey-replica-headless"
@@ -1056,26 +1048,18 @@ spec:
               value: "false"
             - name: ENTRYPOINT_REPLICA_VOLUMES
               value: "false"
-            - name: ENTRYPOINT_DISKLESS_SYNC_DELAY
-              value: "0"
-            - name: ENTRYPOINT_EMPTY_MASTER
-              value: "hold"
             - name: ENTRYPOINT_BOOTSTRAP_WAIT
               value: "30s"
             - name: ENTRYPOINT_MAX_LAG
               value: "10s"
             - name: ENTRYPOINT_MIN_REPLICAS_TO_WRITE
               value: "0"
-            - name: ENTRYPOINT_MIN_REPLICAS_MAX_LAG
-              value: "10s"
             - name: ENTRYPOINT_PROXY_ADDRESS
               value: ":6380"
             - name: ENTRYPOINT_PROXY_HOLD_TIMEOUT
               value: "5s"
             - name: ENTRYPOINT_PROXY_MAX_CONNECTIONS
               value: "10000"
-            - name: ENTRYPOINT_PROXY_MAX_PENDING
-              value: "1048576"
             - name: ENTRYPOINT_DURABILITY
               value: async
             - name: ENTRYPOINT_FAILBACK

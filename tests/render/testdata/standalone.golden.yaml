@@ -321,7 +321,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"ad3f965e","volumeClaimTemplates":"8a127dfb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"30d0148a","volumeClaimTemplates":"8a127dfb"}'
 spec:
   replicas: 1
   serviceName: "rel-valkey-master-headless"
@@ -488,18 +488,12 @@ spec:
               value: "true"
             - name: ENTRYPOINT_REPLICA_VOLUMES
               value: "false"
-            - name: ENTRYPOINT_DISKLESS_SYNC_DELAY
-              value: "0"
-            - name: ENTRYPOINT_EMPTY_MASTER
-              value: "hold"
             - name: ENTRYPOINT_BOOTSTRAP_WAIT
               value: "30s"
             - name: ENTRYPOINT_MAX_LAG
               value: "10s"
             - name: ENTRYPOINT_MIN_REPLICAS_TO_WRITE
               value: "0"
-            - name: ENTRYPOINT_MIN_REPLICAS_MAX_LAG
-              value: "10s"
             - name: ENTRYPOINT_GRACE_PERIOD
               value: "60s"
             - name: ENTRYPOINT_LOG_LEVEL

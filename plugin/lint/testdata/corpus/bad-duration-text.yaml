@@ -1,1 +1,1 @@
-proxy: {holdTimeout: five seconds}
+timeouts: {hold: five seconds}

@@ -1,1 +1,1 @@
-proxy: {holdTimeout: 5}
+timeouts: {hold: 5}

@@ -1,5 +1,5 @@
 durability: replicated
-durabilityTimeout: 500ms
-safety: {minReplicasToWrite: 2, maxLag: 5s, bootstrapWait: 1m30s, minReplicasMaxLag: 5s}
-proxy: {holdTimeout: 10s, maxConnections: 50000, maxPendingBytes: 8388608}
-replica: {replicaCount: 3, disklessSyncDelay: 5}
+minReplicasToWrite: 2
+timeouts: {durability: 500ms, hold: 10s, replicaLag: 5s, missingPods: 1m30s}
+proxy: {maxConnections: 50000}
+replica: {replicaCount: 3}

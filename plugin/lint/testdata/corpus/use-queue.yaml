@@ -1,6 +1,5 @@
 # A queue that must lose nothing.
 durability: replicated
-safety:
-  minReplicasToWrite: 1
+minReplicasToWrite: 1
 commonConfiguration: |
   appendfsync always

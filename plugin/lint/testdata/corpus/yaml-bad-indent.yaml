@@ -1,3 +1,3 @@
 replica:
    replicaCount: 1
-  priority: 5
+  configuration: 5

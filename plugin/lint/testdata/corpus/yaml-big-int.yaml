@@ -1,1 +1,1 @@
-replica: {priority: 12345678901234567890}
+replica: {replicaCount: 12345678901234567890}

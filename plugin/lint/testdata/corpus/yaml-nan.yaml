@@ -1,1 +1,1 @@
-replica: {priority: .nan}
+replica: {replicaCount: .nan}

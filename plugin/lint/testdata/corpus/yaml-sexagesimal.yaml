@@ -1,1 +1,1 @@
-replica: {priority: 1:30}
+replica: {replicaCount: 1:30}

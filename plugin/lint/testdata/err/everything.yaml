@@ -22,4 +22,4 @@ replica:
 image: valkey:9
 global:
   whatever: is left alone
-safety: null
+serviceAccount: null

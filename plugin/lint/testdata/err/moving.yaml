@@ -3,7 +3,7 @@ durability: replicated
 replica:
   replicaCount: 1
   terminationGracePeriodSeconds: 60
-proxy:
-  holdTimeout: 1m
+timeouts:
+  hold: 1m
 containerPorts:
   http: 6380

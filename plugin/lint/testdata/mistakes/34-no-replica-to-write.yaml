@@ -1,9 +1,7 @@
 # helm/charts#11565: NOREPLICAS for every write, because no replica was connected
 # finds: VK103
 architecture: replication
-safety:
-  minReplicasToWrite: 1 # <- here
-  minReplicasMaxLag: 5s
+minReplicasToWrite: 1 # <- here
 replica:
   replicaCount: 0
 auth:

@@ -9,7 +9,6 @@ entrypoint: {image: {pullSecrets: {}, pullPolicy: ""}, resources: []}
 auth: {existingSecretPasswordKey: ""}
 tls: {enabled: false}
 master:
-  podManagementPolicy: ""
   terminationGracePeriodSeconds: "700"
   extraEnvVars: {}
   hostAliases: {}
@@ -34,7 +33,6 @@ master:
   serviceAccount: {create: true, annotations: []}
   persistence: {enabled: true, annotations: [], labels: [], selector: [], dataSource: []}
 replica:
-  podManagementPolicy: ""
   terminationGracePeriodSeconds: "700"
   extraEnvVars: {}
   hostAliases: {}

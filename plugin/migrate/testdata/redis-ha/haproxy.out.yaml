@@ -68,14 +68,11 @@ master:
 # written by hand
 commonConfiguration: |
   maxmemory 1gb
-  # min-replicas-to-write 2 (not for the configuration: set safety.minReplicasToWrite instead)
+  # min-replicas-to-write 2 (not for the configuration: set minReplicasToWrite instead)
   save 900 1
   save 300 10
   rename-command FLUSHALL ""
   # added, the default of dandydeveloper/redis-ha: what is evicted when memory is full
   maxmemory-policy volatile-lru
-safety:
-  minReplicasToWrite: 2
-  # added, the default of dandydeveloper/redis-ha: the lag up to which a replica counted
-  minReplicasMaxLag: 5s
+minReplicasToWrite: 2
 persistenceMode: rdb

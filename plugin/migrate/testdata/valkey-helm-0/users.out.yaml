@@ -30,9 +30,9 @@ replica:
     tolerations:
       - key: cache
         operator: Exists
-safety:
-    minReplicasToWrite: 1
-    minReplicasMaxLag: 10s
+minReplicasToWrite: 1
+timeouts:
+    replicaLag: 10s
 master:
     persistence:
         size: 5Gi
