@@ -118,9 +118,8 @@ func owned(c *config, s settings.Settings, start Start) {
 	}
 	if s.PodIP != "" {
 		c.set("replica-announce-ip", s.PodIP)
-		if s.TLS.Certs == nil {
-			// Otherwise a replica announces the port that fits its link.
-			c.set("replica-announce-port", strconv.Itoa(s.Server.Port))
+		if port := AnnouncedPort(s); port != 0 {
+			c.set("replica-announce-port", strconv.Itoa(port))
 		}
 	}
 	c.set("replica-read-only", "yes")
@@ -142,6 +141,14 @@ func owned(c *config, s settings.Settings, start Start) {
 	} else {
 		c.raw("replicaof " + strings.Replace(Detached, ":", " ", 1))
 	}
+}
+
+// AnnouncedPort returns the port that a replica names to its master. With 0, it names the one that fits its link.
+func AnnouncedPort(s settings.Settings) int {
+	if s.TLS.Certs != nil {
+		return 0
+	}
+	return s.Server.Port
 }
 
 // NodeTimeout is after how many milliseconds the servers of a cluster take a silent one for failed.

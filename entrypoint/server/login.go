@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/acl"
+	"github.com/helm-valkey/helm-valkey/entrypoint/conf"
 )
 
 const countEvery = 10 * time.Second
@@ -58,12 +59,21 @@ func (w *watcher) setMasterLogin(external bool) bool {
 	case external:
 		username, password = w.settings.External.Username, w.settings.External.Password
 	}
-	if !w.command(loginAs(username, password)...) {
+	if !w.command(append(loginAs(username, password), "replica-announce-port", strconv.Itoa(w.announcedPort(external)))...) {
 		return false
 	}
 	w.externalLogin = external
 	w.loginChanged.Store(false)
 	return true
+}
+
+// announcedPort returns the port that the server names to its master. An external master gets a closed one. Its Sentinels
+// would otherwise find the server, promote it in their failovers, and turn it back into a replica after its promotion.
+func (w *watcher) announcedPort(external bool) int {
+	if external {
+		return 1
+	}
+	return conf.AnnouncedPort(w.settings)
 }
 
 // loginAs returns the command that sets the server's login to its master.

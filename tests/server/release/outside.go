@@ -28,6 +28,7 @@ type Outside struct {
 	ip      string
 	dir     string
 	config  string
+	flags   []string
 	command *exec.Cmd
 	inside  func(work func() error) error // runs work in the server's network
 }
@@ -68,6 +69,16 @@ func (r *Release) RunOutside(engine Engine, password, configuration string) *Out
 	return o
 }
 
+// Watch starts a Sentinel for the server, which calls it "old". It fails over only when it is told to.
+func (o *Outside) Watch() *Outside {
+	o.tb.Helper()
+	s := NewOutside(o.tb, o.Engine, "", fmt.Sprintf("sentinel monitor old %s %s 2\nsentinel auth-pass old %q\nsentinel down-after-milliseconds old 1000", o.ip, Port, o.Password))
+	s.flags = []string{"--sentinel"}
+	s.Start()
+	s.Do("SENTINEL", "DEBUG", "info-period", "200", "publish-period", "100", "tilt-trigger", "600000")
+	return s
+}
+
 // Address is "host:port".
 func (o *Outside) Address() string { return net.JoinHostPort(o.ip, Port) }
 
@@ -86,7 +97,7 @@ func (o *Outside) Start() {
 	log, err := os.OpenFile(filepath.Join(o.dir, "log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	require.NoError(o.tb, err)
 	defer log.Close()
-	o.command = exec.Command(o.Engine.Server(), path)
+	o.command = exec.Command(o.Engine.Server(), append([]string{path}, o.flags...)...)
 	o.command.Stdout, o.command.Stderr = log, log
 	o.command.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL, Setpgid: true}
 	require.NoError(o.tb, o.inside(o.command.Start))
