@@ -73,8 +73,8 @@ dependencies:
 	values := fileWith(t, filepath.Join(folder, "values.yaml"), "web: {port: 1}\nredis:\n  enabled: false\n  metrics: {enabled: true}\n")
 	stdout, stderr, code := execute("", "migrate", values)
 	require.Equal(t, Clean, code, stderr)
-	require.Contains(t, stderr, "values of valkey-io/valkey-helm before 1.0")
-	require.Contains(t, stderr, "\nIn Chart.yaml, add this chart beside the old one, and rename the key redis to its name, valkey, or to its alias.")
+	require.Contains(t, stderr, "values for valkey-io/valkey-helm before 1.0")
+	require.Contains(t, stderr, "Add this chart to Chart.yaml, and put these values below its name, valkey. Keep the old values below redis")
 	require.Contains(t, stdout, "  architecture: standalone\n")
 	require.Contains(t, stdout, "\n  enabled: false\n")
 }

@@ -24,9 +24,8 @@ func (a *app) migrate() *cobra.Command {
 		Use:   "migrate {FILE | -f FILE...}",
 		Short: "Turn values for another chart into values for this one",
 		Long: `Turns values for another chart into values for this one. Comments and order
-stay. A value without a counterpart stays as a comment with the reason. What
-protected data, availability or access and is lost (alerts, for one) is named first,
-and the exit code is 1.
+stay, and a comment explains each change. The report says what you would lose,
+then what to do. If you would lose something, the exit code is 1.
 
 A file may also be an umbrella chart's, a Flux HelmRelease or an Argo CD
 Application: the values in it are rewritten, and the rest stays.`,
@@ -41,6 +40,7 @@ Application: the values in it are rewritten, and the rest stays.`,
 	}
 	flags := c.Flags()
 	flags.StringVar(&o.from, "from", "", "the other chart (default: what the keys tell): "+strings.Join(migrate.Names(), ", "))
+	flags.StringVar(&o.release, "release", "", "name of the old release, so that the report has the real names of its objects")
 	flags.StringVar(&o.key, "key", "", keyUsage)
 	flags.StringSliceVarP(&o.files, "values", "f", nil, "values file, - for the standard input (can be repeated)")
 	flags.StringVarP(&o.output, "output", "o", "", "new file for the result, a directory for several (default standard output)")
@@ -52,6 +52,7 @@ Application: the values in it are rewritten, and the rest stays.`,
 // migrateOptions are the flags of migrate.
 type migrateOptions struct {
 	from, key string
+	release   string
 	output    string
 	files     []string // of one release
 }
@@ -68,7 +69,9 @@ func (s streams) runMigrate(o migrateOptions) (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	results, err := other.Run(files)
+	named := *other
+	named.Release = o.release
+	results, err := named.Run(files)
 	if err != nil {
 		return 0, err
 	}
@@ -79,33 +82,13 @@ func (s streams) runMigrate(o migrateOptions) (int, error) {
 	if err := s.writeMigrated(o, results); err != nil {
 		return 0, err
 	}
-	return s.reportMigrated(other, files[0].Section, results, left)
-}
-
-// reportMigrated prints what there is to know about the results, what was lost first.
-func (s streams) reportMigrated(other *migrate.Chart, section *values.Section, results []migrate.Result, left []finding.Finding) (int, error) {
-	if err := report.Notes(s.err, other, results); err != nil {
+	if err := report.Notes(s.err, results, left); err != nil {
 		return 0, err
 	}
-	code := Clean
-	if len(left) > 0 {
-		fmt.Fprintln(s.err, "\nLeft to do in the result:")
-		if err := report.Text(s.err, left); err != nil {
-			return 0, err
-		}
+	if migrate.Losses(results) > 0 || finding.Count(left, finding.Error) > 0 {
+		return Findings, nil
 	}
-	if finding.Count(left, finding.Error) > 0 {
-		code = Findings
-	}
-	if migrate.Losses(results) > 0 {
-		fmt.Fprintln(s.err, "\nThe result protects less than before: see the first lines of this report, and the comments that begin with LOST.")
-		code = Findings
-	}
-	if section != nil && section.Key != "" { // Helm passes on only what is below the name or alias of a dependency
-		fmt.Fprintf(s.err, "\nIn Chart.yaml, add this chart beside the old one, and rename the key %s to its name, valkey, or to its alias. Both run while the data is moved.\n", section.Key)
-	}
-	fmt.Fprintln(s.err, "\nNext, move the data: https://github.com/helm-valkey/helm-valkey/blob/main/docs/migrate.md#move-the-data")
-	return code, nil
+	return Clean, nil
 }
 
 // check says what is wrong with the flags, and gives the standard input its name.
@@ -249,10 +232,10 @@ func (s streams) chartOf(from string, files []migrate.File) (*migrate.Chart, err
 	guess := migrate.GuessChart(migrate.Merge(layers), said, certain)
 	best := guess.Charts[0]
 	switch {
-	case !guess.Said && guess.Here.Unknown < guess.There.Unknown:
+	case guess.IsOurs():
 		return nil, &usageError{fmt.Sprintf("%s: these are values for this chart; if they are not, say with --from which one they are for", first.Name)}
 	case !guess.IsClear():
-		return nil, &usageError{fmt.Sprintf("%s: cannot tell which chart it is for: the nearest, %s, does not know most of its keys; say it with --from", first.Name, best.Name)}
+		return nil, &usageError{fmt.Sprintf("%s: cannot tell which chart it is for: the nearest, %s, does not know most of its keys. If it is for one of the supported charts, name that with --from", first.Name, best.Name)}
 	}
 	var others []string
 	for _, c := range guess.Charts[1:] {
@@ -260,7 +243,7 @@ func (s streams) chartOf(from string, files []migrate.File) (*migrate.Chart, err
 	}
 	text := fmt.Sprintf("%s: values for %s", first.Name, best.Title)
 	if len(others) > 0 {
-		text = fmt.Sprintf("%s: taken for values of %s; if they are for another chart: --from %s", first.Name, best.Title, strings.Join(others, ", "))
+		text = fmt.Sprintf("%s: probably values for %s. If not, use --from %s", first.Name, best.Title, strings.Join(others, ", "))
 	}
 	fmt.Fprintln(s.err, text)
 	return best, nil

@@ -142,28 +142,28 @@ master: {count: 1}
 func TestMigrateNamesLossesFirst(t *testing.T) {
 	const intact = "architecture: standalone\nmaster: {count: 1}\n"
 	tests := []struct{ name, values, want string }{
-		{"a misspelt or newer key", "auth: {requirePassword: true}\n", "auth.requirePassword: "},
-		{"commands", "replica: {disableCommands: [CONFIG, SHUTDOWN, DEBUG]}\n", "replica.disableCommands: clients will be able to run commands"},
-		{"TLS by flags", "replica: {extraFlags: [--tls-port 6379, --port 0]}\n", "replica.extraFlags: connections will NOT be encrypted"},
-		{"users in a file", "commonConfiguration: aclfile /x/users.acl\n", "commonConfiguration: users will NOT be restricted"},
-		{"a policy for the old pods", "extraDeploy: [{kind: NetworkPolicy, spec: {podSelector: {matchLabels: {app.kubernetes.io/name: redis}}}}]\n", "extraDeploy: objects of your own"},
-		{"a policy as a template", `extraDeploy: ["{kind: NetworkPolicy, spec: {podSelector: {matchLabels: {app.kubernetes.io/instance: cache}}}}"]` + "\n", "extraDeploy: objects of your own"},
-		{"a policy that needs the other chart", `extraDeploy: ['{{ include "common.names.fullname" . }}']` + "\n", "extraDeploy: objects of your own"},
-		{"chosen nodes", "replica: {nodeAffinityPreset: {type: hard, key: disk, values: [ssd]}}\n", "replica.nodeAffinityPreset: pods will NOT be kept to the nodes"},
-		{"an old budget", "pdb: {create: true, minAvailable: 2}\n", "pdb.minAvailable: a node drain will NOT leave"},
+		{"a misspelt or newer key", "useTLS: true\n", "useTLS: encryption"},
+		{"commands", "replica: {disableCommands: [CONFIG, SHUTDOWN, DEBUG]}\n", "replica.disableCommands: the ban on some commands"},
+		{"TLS by flags", "replica: {extraFlags: [--tls-port 6379, --port 0]}\n", "replica.extraFlags: encryption of connections"},
+		{"users in a file", "commonConfiguration: aclfile /x/users.acl\n", "commonConfiguration: the ACL rules"},
+		{"a policy for the old pods", "extraDeploy: [{kind: NetworkPolicy, spec: {podSelector: {matchLabels: {app.kubernetes.io/name: redis}}}}]\n", "extraDeploy: your own objects"},
+		{"a policy as a template", `extraDeploy: ["{kind: NetworkPolicy, spec: {podSelector: {matchLabels: {app.kubernetes.io/instance: cache}}}}"]` + "\n", "extraDeploy: your own objects"},
+		{"a policy that needs the other chart", `extraDeploy: ['{{ include "common.names.fullname" . }}']` + "\n", "extraDeploy: your own objects"},
+		{"chosen nodes", "replica: {nodeAffinityPreset: {type: hard, key: disk, values: [ssd]}}\n", "replica.nodeAffinityPreset: the choice of nodes"},
+		{"an old budget", "pdb: {create: true, minAvailable: 2}\n", "pdb.minAvailable: pods that keep running"},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
 			stdout, stderr, code := execute(intact+tt.values, "migrate", "--from", "bitnami-redis", "-")
 			require.Equal(t, Findings, code, stderr)
 			lines := strings.Split(stderr, "\n")
-			require.Contains(t, lines[0], "NOT protected any more")
+			require.Contains(t, lines[0], "You would lose:")
 			require.Contains(t, lines[1], tt.want)
 			require.Contains(t, stdout, "# LOST: "+tt.want)
 		})
 	}
 	_, stderr, _ := execute(intact+"replica: {disableCommands: [CONFIG, SHUTDOWN, DEBUG]}\n", "migrate", "--from", "bitnami-redis", "-")
-	require.Contains(t, stderr, "taken away: rename-command CONFIG, rename-command SHUTDOWN\n", "all that are lost")
+	require.Contains(t, stderr, "some commands: rename-command CONFIG, rename-command SHUTDOWN\n", "all that are lost")
 	harmlessValues := []string{
 		"tls: {enabled: false, authClients: true}\n",
 		"tls: {authClients: true}\n",
@@ -177,7 +177,7 @@ func TestMigrateNamesLossesFirst(t *testing.T) {
 	for _, harmless := range harmlessValues {
 		_, stderr, code := execute(intact+harmless, "migrate", "--from", "bitnami-redis", "-")
 		require.Equal(t, Clean, code, stderr)
-		require.NotContains(t, stderr, "NOT")
+		require.NotContains(t, stderr, "lose")
 	}
 }
 
@@ -197,7 +197,7 @@ func TestMigrateComparesLayers(t *testing.T) {
 	over := fileWith(t, filepath.Join(folder, "over.yaml"), "master: {disableCommands: [KEYS]}\n")
 	_, stderr, code := execute("", "migrate", "--from", "bitnami-redis", "-f", base, "-f", over, "-o", filepath.Join(folder, "new"))
 	require.Equal(t, Findings, code, stderr)
-	require.Contains(t, stderr, "commonConfiguration: the text of a later file replaces lines of an earlier one, add them there: maxmemory\n")
+	require.Contains(t, stderr, "commonConfiguration: maxmemory: a later file replaces the text")
 
 	over = fileWith(t, filepath.Join(folder, "over.yaml"), "commonConfiguration: maxmemory 900mb\n")
 	_, stderr, code = execute("", "migrate", "--from", "bitnami-redis", "-f", base, "-f", over, "-o", filepath.Join(folder, "newer"))
@@ -221,7 +221,7 @@ func TestMigrateCountsNodes(t *testing.T) {
 	} {
 		_, stderr, code := execute("architecture: replication\n"+values, "migrate", "--from", "bitnami-redis", "-")
 		require.Equal(t, Clean, code, stderr)
-		require.Equal(t, want, strings.Contains(stderr, "replica.podAntiAffinityPreset: it keeps the master and the replicas apart from each other, too: that takes 4 nodes"), stderr)
+		require.Equal(t, want, strings.Contains(stderr, "replica.podAntiAffinityPreset: check that you have 4 nodes"), stderr)
 	}
 }
 
@@ -238,7 +238,7 @@ redis: {configmap: "maxmemory 1gb"}
 	require.Contains(t, stdout, "architecture: cluster")
 	require.Contains(t, stdout, "shards: 3")
 	require.Contains(t, stderr, "values for bitnami/redis-cluster")
-	require.Contains(t, stderr, "A cluster's data does not move by itself")
+	require.Contains(t, stderr, "migrate.md#clusters")
 }
 
 // The nearest chart is none, if it does not know most of the keys either.

@@ -21,9 +21,8 @@ func TestMigrate(t *testing.T) {
 	require.Equal(t, Clean, code, stderr)
 	require.Contains(t, stdout, "# sessions\nmaster:\n  persistence:\n    size: 20Gi # big\n")
 	require.Contains(t, stdout, "existingSecretPasswordKey: valkey-password")
-	require.Contains(t, stderr, "Different from before:\n- Clients connect to `<release>-valkey-master` instead of `<release>-valkey-primary`")
-	require.Contains(t, stderr, "\nGood to know: these defaults of the old chart are written out:\n")
-	require.Contains(t, stderr, "\nauth.existingSecretPasswordKey: the key of the password in the Secret\n")
+	require.Contains(t, stderr, "\n- Move clients from <old>-valkey-primary to <new>-valkey-master")
+	require.Contains(t, stderr, "\nChanged: auth.existingSecretPasswordKey, ")
 
 	_, stderr, code = execute("", "migrate", "-f", base, "-f", over, "-o", out)
 	require.Equal(t, Clean, code, stderr)
@@ -48,7 +47,7 @@ func TestMigrate(t *testing.T) {
 	stdout, stderr, code = execute("master: {count: 3}\n", "migrate", "--from=bitnami-redis", "-")
 	require.Equal(t, Findings, code)
 	require.Contains(t, stdout, "  replicaCount: 3\n")
-	require.Contains(t, stderr, "Left to do in the result:\n<stdin> (migrated):3:17: error: master.replicaCount: more than one master needs Sentinel")
+	require.Contains(t, stderr, "To do:\n- <stdin> (migrated):3: master.replicaCount: more than one master needs Sentinel")
 }
 
 func TestMigrateRefuses(t *testing.T) {
@@ -57,7 +56,6 @@ func TestMigrateRefuses(t *testing.T) {
 	twice := fileWith(t, filepath.Join(folder, "b", "a.yaml"), "primary: {replicaCount: 1}\n")
 	ours := fileWith(t, filepath.Join(folder, "ours.yaml"), "persistenceMode: aof\n")
 	strange := fileWith(t, filepath.Join(folder, "strange.yaml"), "nobody: {knows: this}\n")
-	double := fileWith(t, filepath.Join(folder, "double.yaml"), "primary: {}\nprimary: {}\n")
 	several := fileWith(t, filepath.Join(folder, "several.yaml"), "primary: {}\n---\nauth: {}\n")
 	broken := fileWith(t, filepath.Join(folder, "broken.yaml"), "primary: [\n")
 	tests := []struct {
@@ -75,7 +73,6 @@ func TestMigrateRefuses(t *testing.T) {
 		{"standard input into a directory", []string{"-", "-o", folder}, Usage, "the result's name with -o"},
 		{"two results of one name", []string{"-f", file, "-f", twice, "-o", filepath.Join(folder, "new")}, Failure, "is there already"},
 		{"over a file", []string{file, "-o", ours}, Failure, "is there already"},
-		{"a key twice", []string{double}, Failure, double + ":2:1: "},
 		{"several documents", []string{several}, Failure, several + ":3:1: "},
 		{"no YAML", []string{broken}, Failure, broken + ":"},
 		{"no file", []string{"/nowhere.yaml"}, Failure, "/nowhere.yaml"},

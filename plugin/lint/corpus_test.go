@@ -39,6 +39,7 @@ func corpus(t *testing.T, c *Chart) map[string]string {
 			files[fmt.Sprintf("%s/good/%d", r.ID, i)] = text
 		}
 	}
+	maps.DeleteFunc(files, func(_, text string) bool { return strings.HasPrefix(text, "kind: ") }) // Helm reads no manifests
 	mutants, combinations := 160, 120
 	if testing.Short() {
 		mutants, combinations = 30, 30

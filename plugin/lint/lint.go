@@ -125,7 +125,7 @@ func (c *Chart) ruleFindings(v *values.Values, merged map[string]any, mistyped [
 	}
 	var found []finding.Finding
 	s := c.newSettings(merged)
-	s.given = v.Given()
+	s.given, s.argoCD = v.Given(), v.ArgoCD
 	for _, rule := range slices.Concat(c.rules, warnings) {
 		s.found = nil
 		rule.check(s)

@@ -70,6 +70,7 @@ var warnings = []valueRule{
 	warning("VK196", shutOutClients, "let their addresses in with networkPolicy.extraIngress"),
 	warning("VK197", hibernationWithoutVolumes, "stop the release only if its data may go"),
 	warning("VK198", usersBeyondTheirKeys, "remove the command; in rules, add the word confined after the category"),
+	warning("VK199", generatedWithArgoCD, "name a Secret of your own in auth.existingSecret or tls.existingSecret"),
 }
 
 func warning(id string, check func(*settings), fix string) valueRule {

@@ -28,6 +28,7 @@ type settings struct {
 	copies   int            // pods with data, without the one that is master
 	confirms int            // replicas that confirm each write, with "durability: replicated"
 	proxy    bool           // clients reach the master through the write endpoint
+	argoCD   bool           // Argo CD renders these values, and overwrites Secrets
 
 	input map[string]any // for the chart's templates
 	err   error          // the first error of a template

@@ -23,8 +23,12 @@ func (m *migration) add() {
 		var value any
 		must(a.Value.Decode(&value))
 		why := strings.TrimSpace(a.Why)
-		m.notes = append(m.notes, Note{Kind: Added, Path: a.Key, Text: why})
-		comment := wrap("added, the default of " + m.chart.Title + ": " + why)
+		note := Note{Kind: Added, Path: a.Key, Text: why}
+		if a.ToDo {
+			note.Kind = ToDo
+		}
+		m.notes = append(m.notes, note)
+		comment := wrap("Added: " + why)
 		if items, ok := value.([]any); ok && isText {
 			var text []string
 			for _, line := range items {
@@ -40,21 +44,21 @@ func (m *migration) add() {
 // applies says whether an addition's conditions hold.
 func (m *migration) applies(a addition) bool {
 	for _, key := range a.Unless {
-		if !isOff(values.Find(m.given, key)) {
+		if m.given.has(key) {
 			return false
 		}
 	}
-	return m.allHold(a.If)
+	return m.given.allHold(a.If)
 }
 
-func (m *migration) allHold(conditions []string) bool {
-	return !slices.ContainsFunc(conditions, func(condition string) bool { return !m.holds(condition) })
+func (o options) allHold(conditions []string) bool {
+	return !slices.ContainsFunc(conditions, func(condition string) bool { return !o.holds(condition) })
 }
 
 // holds reads a condition: "key" (is given), "key=value" or "key!=value".
-func (m *migration) holds(condition string) bool {
+func (o options) holds(condition string) bool {
 	key, value, compared := strings.Cut(condition, "=")
-	given := values.Find(m.given, strings.TrimSuffix(key, "!"))
+	given := o.at(strings.TrimSuffix(key, "!"))
 	switch {
 	case !compared:
 		return !isOff(given)

@@ -1,6 +1,7 @@
 package migrate
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -36,6 +37,7 @@ type result struct {
 	off    string    // why there is nothing to do, or
 	absent string    // why there is no counterpart
 	note   string
+	todo   string
 	losses []loss
 }
 
@@ -52,7 +54,6 @@ type setting struct {
 }
 
 var conversions = map[string]func(input) result{
-	"kind":            kind,
 	"shards":          shards,
 	"per-shard":       perShard,
 	"set":             given(isSet),
@@ -90,6 +91,8 @@ var conversions = map[string]func(input) result{
 	"commands":        commands,
 	"alone":           alone,
 	"on":              on,
+	"alerts":          given(alerts),
+	"policy":          given(policyRules),
 	"spread":          spreadConstraint,
 }
 
@@ -107,6 +110,9 @@ func (m *migration) convert(e entry, path []string, value any, r *rule) {
 		e.key.HeadComment = lines(e.key.HeadComment, wrap("LOST: "+dotted(path)+": "+text))
 	}
 	note := joined(r.note, res.note)
+	if res.off == "" && res.absent == "" {
+		m.todo(e, path, joined(r.todo, res.todo))
+	}
 	switch {
 	case res.off != "":
 		m.keep(e, path, r, Needless, res.off)
@@ -114,7 +120,11 @@ func (m *migration) convert(e entry, path []string, value any, r *rule) {
 		m.keep(e, path, r, Absent, res.absent)
 	case res.lines != nil:
 		m.note(Differs, path, note)
-		m.configure(r.to[0], res.lines, commentsOf(e.key, e.value))
+		comments := commentsOf(e.key, e.value)
+		if r.note != "" {
+			comments = lines(comments, wrap(r.note))
+		}
+		m.configure(r.to[0], res.lines, comments)
 	case res.same || res.value != nil:
 		m.move(e, path, r, res.value, note)
 	default:
@@ -159,7 +169,7 @@ func (m *migration) setAlso(s setting) {
 		there.value.Value = "aof"
 		set(m.want, s.path, "aof")
 	}
-	if !m.taken(s.path) && m.misfit(s.path) == nil {
+	if !m.taken(s.path) {
 		m.put(s.path, entry{scalar(""), nodeOf(s.value)}, s.value)
 	}
 }
@@ -230,11 +240,10 @@ func oneLess(in input) result {
 	case in.isSharded():
 		return shards(in)
 	}
-	counted := strings.TrimSpace("it counted the master, too " + in.word)
 	if n == 1 && in.hasSentinels() {
-		return result{value: 1, note: counted + "; Sentinels need a pod that can take over"}
+		return result{value: 1, note: "1 pod before, 2 now: Sentinels need a replica that can take over"}
 	}
-	return result{value: n - 1, note: fmt.Sprintf("%s: %d is %d here", counted, n, n-1), also: sentinels(in, n)}
+	return result{value: n - 1, note: strings.TrimSpace(fmt.Sprintf("%d pods before = 1 master and %d replicas now %s", n, n-1, in.word)), also: sentinels(in, n)}
 }
 
 // nodes is a number that counts the master too once there are Sentinels.
@@ -283,7 +292,7 @@ func secretNames(in input) result {
 
 // beside leaves out the names of the old release's objects.
 func beside(input) result {
-	return result{note: "left out, because the old release's objects have these names, and both releases run side by side while data is copied"}
+	return result{note: "left out, because the old release's objects have these names"}
 }
 
 func notEmpty(in input) result {
@@ -293,11 +302,12 @@ func notEmpty(in input) result {
 	return result{same: true}
 }
 
-// probe leaves out probes that run a command. It was written for the old image: here it fails, and Kubernetes keeps
-// restarting the server.
+// probe leaves out probes that run a command or name a port. They were written for the old pods: here they fail, and
+// Kubernetes keeps restarting the server.
 func probe(in input) result {
-	if p, ok := in.value.(map[string]any); ok && p["exec"] != nil {
-		return result{absent: "its command is written for the old image; the chart's own probe is used"}
+	p, _ := in.value.(map[string]any)
+	if _, numbered := number(cmp.Or(options(p).at("tcpSocket.port"), options(p).at("httpGet.port"))); !numbered {
+		return result{absent: "it was written for the old pods. This chart's own probe is used"}
 	}
 	return result{same: true}
 }
@@ -373,7 +383,7 @@ func alone(in input) result {
 // on is for what must not be switched off.
 func on(in input) result {
 	if in.value == false {
-		return result{off: "it tells who may serve: a pod that is not in sync must not"}
+		return result{off: "the probe stays on: a pod that is not in sync must not serve clients"}
 	}
 	return result{same: true}
 }

@@ -95,7 +95,7 @@ func configured(in input, lines []string) result {
 		r.also = append(r.also, setting{modePath(in.to[0]), mode})
 	}
 	if len(r.moved) > 0 {
-		r.note = "set by values here, or by the chart: " + strings.Join(r.moved, ", ")
+		r.note = "commented out: " + strings.Join(r.moved, ", ")
 	}
 	return r.result
 }
@@ -127,7 +127,7 @@ func (r *reading) read(line string) {
 	if slices.Contains(secretDirectives, name) {
 		line = words[0] // its value must not be in a ConfigMap
 	}
-	r.lines = append(r.lines, "# "+line+" (not for the configuration: "+why+")")
+	r.lines = append(r.lines, "# "+line+" ("+why+")")
 	if to, ok := directiveValues[name]; ok && to.form(argument) != nil {
 		r.also = append(r.also, setting{split(to.path), to.form(argument)})
 	}
@@ -139,6 +139,8 @@ func (r *reading) whyNot(name, argument string) string {
 	switch {
 	case name == "rename-command" && slices.Contains(spoken, unquoted(command)):
 		return "pods need the command"
+	case name == "appendonly":
+		return "now persistenceMode"
 	case name == "aclfile":
 		return "put the file into a Secret, and name that in auth.acl.existingSecret"
 	case name == "replica-priority", name == "slave-priority":

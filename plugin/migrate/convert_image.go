@@ -35,7 +35,7 @@ func preset(in input) result {
 			"requests": map[string]any{"cpu": size[0], "memory": size[1]},
 			"limits":   map[string]any{"cpu": size[2], "memory": size[3]},
 		},
-		note: "there are no presets: what it stood for is written out",
+		note: "resourcesPreset is written out: this chart has no presets",
 	}
 }
 
@@ -54,9 +54,9 @@ func registry(in input) result {
 	case slices.Contains(dockerHub, text):
 		return result{off: "the server's image comes from there by default"}
 	case bitnamiImage(in):
-		return result{note: "left out, because the images of this release are others: copy the server's and the entrypoint's to " + text + ", then set global.imageRegistry"}
+		return result{note: "left out", todo: "copy the server's and the entrypoint's image to " + text + ", then set global.imageRegistry"}
 	}
-	r := result{value: text, note: "for the server's image alone: where nodes reach no other registry, copy the entrypoint's there, too, and set entrypoint.image.registry"}
+	r := result{value: text, todo: "if your nodes reach no other registry, copy the entrypoint's image there too, and set entrypoint.image.registry"}
 	if in.word != "" && isOff(values.Find(in.given, "image.repository")) {
 		r.also = []setting{{split("image.repository"), in.word}}
 	}
@@ -70,7 +70,7 @@ func repository(in input) result {
 		if strings.Contains(text, "redis") {
 			stock = "library/redis"
 		}
-		return result{value: stock, note: "images of Bitnami run by scripts of their own, which the entrypoint replaces: it takes the stock image"}
+		return result{value: stock, note: "Bitnami's images don't work here. This uses the official image"}
 	}
 	registry, name, found := strings.Cut(text, "/")
 	if found && strings.ContainsAny(registry, ".:") {
@@ -91,7 +91,7 @@ func tag(in input) result {
 	if bitnamiImage(in) {
 		m := release.FindStringSubmatch(name)
 		if m == nil {
-			return result{absent: "it is a tag of Bitnami's: set the release of the stock image"}
+			return result{absent: "this is a tag of Bitnami's image. Set a version of the official one"}
 		}
 		name = m[1]
 	}

@@ -61,13 +61,13 @@ func selectors(in input) result {
 	}
 	switch use := templateUseOf(value); {
 	case use == namedTemplate:
-		return result{absent: "it uses templates of the other chart: write what they render"}
+		return result{absent: usesTemplates}
 	case use == plainTemplate && !changed:
-		return result{same: true, note: "it is no template here: write what it renders"}
+		return result{same: true, todo: notRendered}
 	case !changed:
 		return result{same: true}
 	}
-	return result{value: value, note: "its labelSelector named the old release's pods, and is left out: this chart selects its own"}
+	return result{value: value, note: "The labelSelector named the old pods. Without it, this chart selects its own"}
 }
 
 // besideHard adds the anti-affinity that redis-ha has by default to an affinity: here an
@@ -142,7 +142,7 @@ func cloned(value any) any {
 		return out
 	case float64:
 		if value == float64(int64(value)) {
-			return int64(value)
+			return int(value)
 		}
 	}
 	return value
@@ -173,10 +173,10 @@ func objects(in input) result {
 			return result{same: true, losses: []loss{{"objects", "a selector has labels that only the old release's pods have"}}}
 		}
 		if o, _ := item.(map[string]any); !strings.Contains(fmt.Sprint(values.At(o, []string{"metadata", "name"})), anyText) {
-			note = "rename these objects: the old release has some of the same names, and Helm would refuse to install them"
+			note = "rename these objects: the old release has the same ones, and Helm would refuse to install them"
 		}
 	}
-	return result{same: true, note: note}
+	return result{same: true, todo: note}
 }
 
 // anyText stands for what a template renders.
@@ -229,5 +229,5 @@ func apart(in input) result {
 	case in.isSharded():
 		return result{same: true, note: "it keeps the pods of each shard apart, not those of different shards"}
 	}
-	return result{same: true, note: fmt.Sprintf("it keeps the master and the replicas apart from each other, too: that takes %d nodes", s.servers)}
+	return result{same: true, todo: fmt.Sprintf("check that you have %d nodes: this also keeps the master apart from the replicas", s.servers)}
 }

@@ -43,7 +43,7 @@ func TestConversions(t *testing.T) {
 		{"a password there too", "bitnami-redis", "{commonConfiguration: requirepass s3cret, auth: {existingSecret: s, password: p}}", "auth.existingSecret", "s"},
 		{"a directive that is a value", "bitnami-redis", "commonConfiguration: min-slaves-max-lag 7", "timeouts.replicaLag", "7s"},
 		{"the number of pods", "cloudpirates", "{architecture: replication, replicaCount: 5}", "replica.replicaCount", 4.0},
-		{"autoscaling", "bitnami-redis", "replica: {replicaCount: 7, autoscaling: {enabled: true, minReplicas: 2, maxReplicas: 9, targetCPU: 50, targetMemory: 50}}", "replica", map[string]any{
+		{"autoscaling", "bitnami-redis", "replica: {resourcesPreset: none, replicaCount: 7, autoscaling: {enabled: true, minReplicas: 2, maxReplicas: 9, targetCPU: 50, targetMemory: 50}}", "replica", map[string]any{
 			"replicaCount": 2.0, "autoscaling": map[string]any{"enabled": true, "maxReplicas": 9.0, "targetCPU": 50.0}, "persistence": map[string]any{"enabled": true}}},
 		{"autoscaling of bitnami/valkey", "bitnami-valkey", "replica: {autoscaling: {hpa: {enabled: true, maxReplicas: 9, targetCPU: 50}}}", "replica.autoscaling", map[string]any{"enabled": true, "maxReplicas": 9.0, "targetCPU": 50.0}},
 		{"a binding", "bitnami-redis", "serviceBindings: {enabled: true}", "serviceBindings.enabled", true},
@@ -109,7 +109,7 @@ func TestConversions(t *testing.T) {
 		{"… and what only shards have", "cloudpirates-redis", "{architecture: cluster, persistence: {enabled: false}, service: {port: 80}}", "cluster", map[string]any{
 			"persistence": map[string]any{"enabled": false}, "service": map[string]any{"ports": map[string]any{"valkey": 80.0}}, "replicasPerShard": 0.0}},
 		{"no append-only file in a cluster", "bitnami-redis-cluster", "redis: {useAOFPersistence: 'no'}", "persistenceMode", "rdb"},
-		{"commands that the pods need", "redis-ha", "redis: {disableCommands: [CONFIG], config: {save: 1 1}}", "commonConfiguration", "# rename-command CONFIG \"\" (not for the configuration: pods need the command)\nsave 1 1\n"},
+		{"commands that the pods need", "redis-ha", "redis: {disableCommands: [CONFIG], config: {save: 1 1}}", "commonConfiguration", "# rename-command CONFIG \"\" (pods need the command)\nsave 1 1\n"},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {

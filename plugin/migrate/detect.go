@@ -41,16 +41,32 @@ type Guess struct {
 type Fit struct {
 	Known   int // values
 	Unknown int // keys, each with all that is below it; one at the top counts twice
+
+	marks int // keys that no other vendor's chart has
+	core  int // the score without the common keys
+}
+
+// common are keys at the top that most charts have, for whatever application. People write them by habit, even
+// if their chart ignores them. So they say little about the chart.
+var common = []string{
+	"affinity", "annotations", "autoscaling", "env", "extraEnvVars", "image", "imagePullSecrets", "ingress", "labels", "livenessProbe",
+	"nodeSelector", "persistence", "podAnnotations", "podLabels", "podSecurityContext", "containerSecurityContext", "readinessProbe", "replicaCount", "resources",
+	"securityContext", "service", "serviceAccount", "tolerations",
 }
 
 // IsGood reports whether enough is known.
-func (f Fit) IsGood() bool { return f.score() >= 0 }
+func (f Fit) IsGood() bool { return f.core >= 0 || f.marks > 0 && f.score() >= 0 }
 
 // score is greater, the better a chart knows values.
 func (f Fit) score() int { return f.Known - f.Unknown }
 
-// IsClear reports whether the charts know the values, and as well as this chart does.
-func (g Guess) IsClear() bool { return g.Said || g.There.IsGood() && g.There.score() >= g.Here.score() }
+// IsOurs reports whether the values are for this chart: they have keys that only it has, and few that it hasn't.
+func (g Guess) IsOurs() bool {
+	return !g.Said && g.Here.Unknown < g.There.Unknown && g.Here.marks > g.Here.Unknown
+}
+
+// IsClear reports whether the values are for the likeliest chart.
+func (g Guess) IsClear() bool { return g.Said || g.There.IsGood() && !g.IsOurs() }
 
 // GuessChart returns the charts that values may be for. The text said may name the chart. If that is
 // certain, because it comes from a manifest, only this chart counts. Otherwise it is the path of the
@@ -64,7 +80,7 @@ func GuessChart(given map[string]any, said string, certain bool) Guess {
 	fits := map[*Chart]Fit{}
 	named := map[*Chart]int{} // the length of all words of the chart that are in said
 	for _, c := range charts {
-		fits[c] = c.root.fit(given, 2)
+		fits[c] = c.root.match(given, c.words[0])
 		for _, word := range c.words {
 			if strings.Contains(said, word) {
 				named[c] += len(word)
@@ -78,7 +94,7 @@ func GuessChart(given map[string]any, said string, certain bool) Guess {
 		certain = false
 	}
 	slices.SortStableFunc(all, func(a, b *Chart) int {
-		return cmp.Or(cmp.Compare(fits[b].score(), fits[a].score()), cmp.Compare(named[b], named[a]))
+		return cmp.Or(cmp.Compare(fits[b].core, fits[a].core), cmp.Compare(fits[b].score(), fits[a].score()), cmp.Compare(named[b], named[a]))
 	})
 	best, fit := all[0], fits[all[0]]
 	// Some vendors have a chart for Redis and one for Valkey. Files for one may have a few keys of the
@@ -89,13 +105,22 @@ func GuessChart(given map[string]any, said string, certain bool) Guess {
 			break
 		}
 	}
-	all = slices.DeleteFunc(all, func(c *Chart) bool { return c == best || fits[c].score() < fits[best].score() })
+	all = slices.DeleteFunc(all, func(c *Chart) bool {
+		return c == best || fits[c].score() < fits[best].score() || fits[c].core < fits[best].core
+	})
 	all = slices.Insert(all, 0, best)
-	return Guess{all, certain, fit, ownKeys().fit(given, 2)}
+	return Guess{all, certain, fit, ownKeys().match(given, "")}
 }
 
 // ownKeys returns the keys of this chart.
-var ownKeys = sync.OnceValue(func() *step { return keysOf(defaults()) })
+var ownKeys = sync.OnceValue(func() *step {
+	all := maps.Clone(defaults())
+	for _, role := range []string{"master", "replica", "sentinel", "cluster"} { // a role may override the settings for all pods
+		own, _ := all[role].(map[string]any)
+		all[role] = values.Merge(defaults(), own)
+	}
+	return keysOf(all)
+})
 
 // keysOf returns the keys of default values. A mapping that is empty by default may have any keys.
 func keysOf(value any) *step {
@@ -126,10 +151,13 @@ func Dependency(data []byte) string {
 	for _, m := range matches {
 		key := string(m[1])
 		values, ok := given[key].(map[string]any)
-		if !ok || len(values) == 0 || whole.There.IsGood() && whole.Charts[0].root.child(key) != nil {
+		if !ok || len(values) == 0 {
 			continue
 		}
 		g := GuessChart(values, "", false)
+		if own := whole.Charts[0].root.child(key); own != nil && whole.There.IsGood() && own.fit(values, 2).Unknown <= g.There.Unknown {
+			continue // some charts have such a key themselves
+		}
 		for _, f := range []Fit{g.There, g.Here} {
 			if score := 1 + f.score(); score > most {
 				best, most = key, score
@@ -137,6 +165,46 @@ func Dependency(data []byte) string {
 		}
 	}
 	return best
+}
+
+// match compares values with the keys of a vendor's chart.
+func (s *step) match(given map[string]any, vendor string) Fit {
+	telling := maps.Clone(given)
+	maps.DeleteFunc(telling, func(key string, _ any) bool { return slices.Contains(common, key) })
+	var others []*step
+	for _, c := range All() {
+		if c.words[0] != vendor {
+			others = append(others, c.root)
+		}
+	}
+	f := s.fit(given, 2)
+	f.marks, f.core = s.marks(telling, others), s.fit(telling, 2).score()
+	return f
+}
+
+// marks counts the values that a chart knows, and none of the others.
+func (s *step) marks(given map[string]any, others []*step) int {
+	n := 0
+	for key, value := range given {
+		next := s.child(key)
+		if next == nil {
+			continue
+		}
+		var known []*step
+		for _, other := range others {
+			if other.below == nil { // it may have any keys
+				known = append(known, other)
+			} else if below := other.child(key); below != nil {
+				known = append(known, below)
+			}
+		}
+		if table, ok := value.(map[string]any); ok && next.below != nil {
+			n += next.marks(table, known)
+		} else if len(known) == 0 {
+			n++
+		}
+	}
+	return n
 }
 
 // fit compares values with the keys of a chart. An unknown key counts as often as given.
@@ -150,7 +218,7 @@ func (s *step) fit(given map[string]any, weight int) Fit {
 			f.Unknown += weight
 		case isTable && len(table) > 0 && next.below != nil:
 			below := next.fit(table, 1)
-			f = Fit{f.Known + below.Known, f.Unknown + below.Unknown}
+			f.Known, f.Unknown = f.Known+below.Known, f.Unknown+below.Unknown
 		default:
 			f.Known += count(value)
 		}

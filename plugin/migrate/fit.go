@@ -12,18 +12,18 @@ import (
 // privateNetworks are those that a load balancer without a password is left open to.
 var privateNetworks = []any{"10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"}
 
-// misfit is a value that this chart refuses beside the others, though the other chart took it.
+// misfit is a value that worked in the old chart, and doesn't work here or beside the old release.
 type misfit struct {
-	path string
-	why  string
-	lost bool  // access goes with it
-	add  []any // is added there, so that other values may stay
+	path  string
+	kind  Kind
+	why   string
+	value any  // takes its place; nil: it is left out
+	stays bool // it only gets a comment
 }
 
 // misfits looks for them in the values of a release, laid over the chart's.
-func misfits(all map[string]any) []misfit {
+func misfits(o options) []misfit {
 	var found []misfit
-	o := options(all)
 	pods := map[string]int{"master": o.count("master.replicaCount", 1), "replica": o.count("replica.replicaCount", 0)}
 	roles := []string{"master", "replica"}
 	switch {
@@ -33,15 +33,15 @@ func misfits(all map[string]any) []misfit {
 		roles, pods = []string{"cluster"}, map[string]int{"cluster": 1 + o.count("cluster.replicasPerShard", 0)}
 	}
 	if !o.on("auth.enabled", true) && o.has("auth.password") {
-		found = append(found, misfit{path: "auth.password", why: "left out, because auth.enabled is off"})
+		found = append(found, misfit{path: "auth.password", kind: Differs, why: "left out, because auth.enabled is off"})
 	}
 	for _, role := range append(slices.Clone(roles), "sentinel") {
 		service := role + ".service"
 		switch open := !o.on("auth.enabled", true) && !o.has(service+".loadBalancerSourceRanges"); {
 		case open && o.is(service+".type", "LoadBalancer"):
-			found = append(found, misfit{path: service + ".loadBalancerSourceRanges", add: privateNetworks, why: "without a password, private networks alone may use the load balancer"})
+			found = append(found, misfit{path: service + ".loadBalancerSourceRanges", kind: ToDo, value: privateNetworks, why: "check that your clients are in these networks: without a password, only they may use the load balancer"})
 		case open && o.is(service+".type", "NodePort"):
-			found = append(found, misfit{path: service + ".type", lost: true, why: "clients outside the cluster will NOT reach the servers: a NodePort needs a password: switch auth.enabled on"})
+			found = append(found, misfit{path: service + ".type", kind: Lost, why: "access from outside the cluster: a NodePort needs a password. Set auth.enabled to true"})
 		}
 	}
 	for _, role := range roles {
@@ -49,84 +49,90 @@ func misfits(all map[string]any) []misfit {
 		if role == "cluster" {
 			budget = "pdb."
 		}
-		stay := fmt.Sprint(values.Find(all, budget+"minAvailable"))
-		if least, ok := number(values.Find(all, budget+"minAvailable")); ok && n > 0 && least >= n || stay == "100%" {
-			found = append(found, misfit{path: budget + "minAvailable", why: "left out, because no pod could be evicted, and no node drained"})
+		stay := fmt.Sprint(o.at(budget + "minAvailable"))
+		if least, ok := number(o.at(budget + "minAvailable")); ok && n > 0 && least >= n || stay == "100%" {
+			found = append(found, misfit{path: budget + "minAvailable", kind: Differs, why: "left out, because no pod could be evicted, and no node drained"})
 		}
-		if most := fmt.Sprint(values.Find(all, budget+"maxUnavailable")); most == "0" || most == "0%" {
-			found = append(found, misfit{path: budget + "maxUnavailable", why: "left out, because no pod could be evicted, and no node drained"})
+		if most := fmt.Sprint(o.at(budget + "maxUnavailable")); most == "0" || most == "0%" {
+			found = append(found, misfit{path: budget + "maxUnavailable", kind: Differs, why: "left out, because no pod could be evicted, and no node drained"})
 		}
 	}
 	if copies := pods["master"] + pods["replica"] + pods["cluster"] - 1; o.count("minReplicasToWrite", 0) > copies {
-		found = append(found, misfit{path: "minReplicasToWrite", why: fmt.Sprintf("left out, because there are only %d replicas, so that nobody could write", copies)})
-	}
-	return append(found, exclusive(o)...)
-}
-
-// exclusive returns the values that only one release can have. The old one has them until it is removed.
-func exclusive(o options) (found []misfit) {
-	const why = "left out, because the old release has it while both run. Set it here once that is removed"
-	for _, role := range []string{"", "master.", "replica.", "cluster.", "sentinel."} {
-		if claim := role + "persistence.existingClaim"; o.has(claim) {
-			found = append(found, misfit{path: claim, lost: o.on(role+"persistence.enabled", true), why: "the new release will NOT have the data on this volume before you copy it: " +
-				"the old server still writes there, and the new one would miss that"})
-		}
-		for _, key := range []string{"clusterIP", "loadBalancerIP", "nodePorts.valkey", "nodePorts.sentinel"} {
-			if path := role + "service." + key; o.has(path) && !o.is(path, "None") {
-				found = append(found, misfit{path: path, why: why})
-			}
-		}
-		if account := role + "serviceAccount"; o.has(account+".name") && o.on(account+".create", role == "") {
-			found = append(found, misfit{path: account + ".name", why: why})
-		}
+		found = append(found, misfit{path: "minReplicasToWrite", kind: Differs, why: fmt.Sprintf("left out, because there are only %d replicas, so that nobody could write", copies)})
 	}
 	return found
 }
 
-// fit looks for what the chart would refuse, and migrates the files again without that.
-func fit(files []File, layers []*migration) error {
+// fit corrects the results of all layers, so that together they run beside the old release.
+func fit(old oldRelease, layers []*migration) {
+	all := merged(layers)
+	for _, f := range slices.Concat(misfits(all), exclusive(all), old.leftovers(all)) {
+		path := split(f.path)
+		for _, m := range slices.Backward(layers) {
+			there := values.At(m.want, path) != nil || f.value != nil && !all.has(f.path) && values.At(m.want, path[:len(path)-1]) != nil
+			if !there {
+				continue
+			}
+			if m.correct(path, f); f.value != nil || f.stays {
+				break // earlier layers don't count
+			}
+		}
+	}
+}
+
+// merged returns the results of all layers over this chart's defaults.
+func merged(layers []*migration) options {
 	all := defaults()
 	for _, m := range layers {
 		all = values.Merge(all, m.want)
 	}
-	found := misfits(all)
-	if len(found) == 0 {
-		return nil
-	}
-	for i, m := range layers {
-		before := m.want
-		m.misfits = found
-		if err := m.run(files[i]); err != nil {
-			return err
-		}
-		for _, f := range found {
-			if path := split(f.path); values.At(before, path) != nil || f.add != nil && values.At(m.want, path) != nil {
-				kind := Differs
-				if f.lost {
-					kind = Lost
-				}
-				m.notes = append(m.notes, Note{Kind: kind, Path: f.path, Text: f.why})
-			}
-		}
-	}
-	return nil
+	return all
 }
 
-// misfit is what must not be at a place; nil: the value fits.
-func (m *migration) misfit(place []string) *misfit {
-	at := slices.IndexFunc(m.misfits, func(f misfit) bool { return f.add == nil && f.path == dotted(place) })
-	if at < 0 {
-		return nil
+// correct changes one value of the result.
+func (m *migration) correct(path []string, f misfit) {
+	m.notes = append(m.notes, Note{Kind: f.kind, Path: f.path, Text: f.why})
+	reason := wrap(map[Kind]string{Lost: "LOST: ", ToDo: "To do: "}[f.kind] + f.path + ": " + f.why)
+	m.want, _ = cloned(m.want).(map[string]any) // roles share their values
+	e := lookUp(m.root, path)
+	switch text, isText := f.value.(string); {
+	case f.stays:
+		e.key.HeadComment = lines(e.key.HeadComment, reason)
+	case f.value == nil:
+		m.leaveOut(path, reason)
+	case e.key == nil:
+		m.put(path, entry{&yaml.Node{Kind: yaml.ScalarNode, HeadComment: reason}, nodeOf(f.value)}, f.value)
+	case isText:
+		e.key.HeadComment, e.value.Value = lines(e.key.HeadComment, reason), text
+		set(m.want, path, text)
+	default:
+		e.key.HeadComment = lines(e.key.HeadComment, reason, commented(e))
+		*e.value = *nodeOf(f.value)
+		set(m.want, path, f.value)
 	}
-	return &m.misfits[at]
 }
 
-// addMisfits adds what has to be beside other values, in the file that has those.
-func (m *migration) addMisfits() {
-	for _, f := range m.misfits {
-		path := split(f.path)
-		if f.add != nil && lookUp(m.root, path[:len(path)-1]).key != nil && !m.taken(path) {
-			m.put(path, entry{&yaml.Node{Kind: yaml.ScalarNode, HeadComment: wrap("added: " + f.why)}, nodeOf(f.add)}, f.add)
-		}
+// leaveOut turns a value into a comment, with the mappings around it that have nothing else.
+func (m *migration) leaveOut(path []string, reason string) {
+	for len(path) > 1 && len(lookUp(m.root, path[:len(path)-1]).value.Content) == 2 {
+		path = path[:len(path)-1]
+	}
+	above, key := path[:len(path)-1], path[len(path)-1]
+	parent := lookUp(m.root, above).value
+	i := slices.IndexFunc(entriesOf(parent), func(e entry) bool { return e.key.Value == key })
+	e := remove(parent, key)
+	table, _ := values.At(m.want, above).(map[string]any)
+	delete(table, key)
+	text := lines(e.key.HeadComment, reason, commented(e))
+	for n := range len(path) {
+		lookUp(m.root, path[:n]).value.Style &^= yaml.FlowStyle // it has no room for comments
+	}
+	switch rest := entriesOf(parent); {
+	case i < len(rest):
+		rest[i].key.HeadComment = lines(text, rest[i].key.HeadComment)
+	case i > 0:
+		rest[i-1].key.FootComment = lines(rest[i-1].key.FootComment, text)
+	default:
+		parent.FootComment = lines(text, parent.FootComment)
 	}
 }

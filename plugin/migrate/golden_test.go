@@ -41,7 +41,7 @@ func TestGoldenFiles(t *testing.T) {
 			r := run(t, chart, filepath.Base(file), text)
 			golden(t, strings.TrimSuffix(file, ".yaml")+".out.yaml", r.Text)
 			var notes bytes.Buffer
-			require.NoError(t, report.Notes(&notes, &migrate.Chart{}, []migrate.Result{r}))
+			require.NoError(t, report.Notes(&notes, []migrate.Result{r}, nil))
 			golden(t, strings.TrimSuffix(file, ".yaml")+".notes", notes.Bytes())
 		})
 	}

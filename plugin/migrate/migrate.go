@@ -40,7 +40,10 @@ func (c *Chart) Run(files []File) ([]Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	given := Merge(layers)
+	given := c.earlierDefaults(files[0].Section)
+	for i, file := range files {
+		given = values.Merge(values.Merge(given, layers[i].Values), c.inherited(file.Section))
+	}
 	all := make([]*migration, len(files))
 	for i, file := range files {
 		all[i] = &migration{chart: c, source: layers[i], given: given, over: i > 0}
@@ -48,9 +51,8 @@ func (c *Chart) Run(files []File) ([]Result, error) {
 			return nil, err
 		}
 	}
-	if err := fit(files, all); err != nil {
-		return nil, err
-	}
+	old := c.oldRelease(given, files[0].Section)
+	fit(old, all)
 	var results []Result
 	for i, m := range all {
 		text, err := m.text()
@@ -59,8 +61,12 @@ func (c *Chart) Run(files []File) ([]Result, error) {
 		}
 		results = append(results, Result{Name: files[i].Name, Text: []byte(m.restore(text)), Notes: m.notes})
 	}
-	if err := c.compare(given, results); err != nil {
+	if err := c.compare(old, merged(all), results); err != nil {
 		return nil, err
+	}
+	last := &results[len(results)-1]
+	for _, step := range old.steps(merged(all), files[0].Section) {
+		last.Notes = append(last.Notes, Note{Kind: ToDo, Text: step})
 	}
 	for i, file := range files {
 		results[i].Text = append([]byte(mark+c.Title+"\n"), results[i].Text...)
@@ -78,19 +84,11 @@ const mark = "# Migrated from "
 func (f File) IsMigrated() bool { return bytes.Contains(f.Text, []byte(mark)) }
 
 // compare adds what the results do not protect any more and no note has told yet.
-func (c *Chart) compare(given map[string]any, results []Result) error {
-	migrated := map[string]any{}
-	for _, r := range results {
-		var layer map[string]any
-		if err := helmyaml.Unmarshal(r.Text, &layer); err != nil {
-			return fmt.Errorf("%s: read the result: %w", r.Name, err)
-		}
-		migrated = values.Merge(migrated, layer)
-	}
-	if err := c.compareLayers(given, migrated, results); err != nil {
+func (c *Chart) compare(old oldRelease, migrated map[string]any, results []Result) error {
+	if err := c.compareLayers(old.given, migrated, results); err != nil {
 		return err
 	}
-	losses := setups[c.Name](given, c.podLabels(given)).losses(ownSetup(migrated))
+	losses := old.losses(ownSetup(migrated))
 	first := &results[0]
 	for _, p := range c.protections {
 		numbers, lost := losses[p.Name]
@@ -141,7 +139,7 @@ func (c *Chart) compareLayers(given, migrated map[string]any, results []Result) 
 			}
 		}
 		if len(missing) > 0 {
-			text := "the text of a later file replaces lines of an earlier one, add them there: " + strings.Join(missing, ", ")
+			text := strings.Join(missing, ", ") + ": a later file replaces the text that has these lines. Add them there"
 			last.Notes = append(last.Notes, Note{Kind: Lost, Path: key, Text: text})
 		}
 	}
@@ -156,6 +154,9 @@ func Read(files []File) ([]*values.Document, error) {
 	for _, f := range files {
 		d := values.Parse(f.Name, f.Text)
 		for _, p := range d.Problems {
+			if p.Kind == values.DuplicateKey { // Helm takes the last one, and so does the result
+				continue
+			}
 			at := p.Position
 			problems = append(problems, fmt.Errorf("%s:%d:%d: %s: correct that first", at.Name, at.Line, at.Column, p.Message))
 		}
@@ -185,10 +186,12 @@ func (m *migration) run(file File) error {
 		return fmt.Errorf("%s: %w", file.Name, err)
 	}
 	m.root = &yaml.Node{Kind: yaml.MappingNode, HeadComment: root.HeadComment}
-	m.want, m.notes, m.last, m.waiting, m.layout = map[string]any{}, nil, nil, "", layoutOf(root)
+	m.want, m.layout = map[string]any{}, layoutOf(root)
+	if err := m.inherit(file.Section); err != nil {
+		return fmt.Errorf("%s: global: %w", file.Name, err)
+	}
 	m.walk(root, m.chart.root, nil)
 	m.add()
-	m.addMisfits()
 	m.root.FootComment = lines(m.waiting, root.FootComment)
 	return nil
 }

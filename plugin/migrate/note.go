@@ -6,6 +6,7 @@ type Kind int
 // The kinds of notes, the most important first.
 const (
 	Lost     Kind = iota // protected data, availability or access, and does so no more
+	ToDo                 // the user has to act
 	Unknown              // a key that the other chart does not know
 	Absent               // in effect there, no counterpart here
 	Differs              // carried over, and means something else

@@ -18,7 +18,7 @@ var protectionsFile []byte
 // A migration reports each that is lost.
 type protection struct {
 	Name  string   `yaml:"name"`
-	Loss  string   `yaml:"loss"`  // what is no longer so without it
+	Loss  string   `yaml:"loss"`  // completes "You would lose:"
 	Keys  []string `yaml:"keys"`  // of this chart
 	Words []string `yaml:"words"` // in the names of keys that no table knows
 }
@@ -84,13 +84,13 @@ func (all protections) like(path []string) *protection {
 // loss returns the sentence about what is lost with a value that is not carried over,
 // empty if it protected nothing or was off.
 func (m *migration) loss(path []string, r *rule, kind Kind) string {
-	if isOff(values.At(m.given, path)) {
+	if isOff(values.At(map[string]any(m.given), path)) {
 		return ""
 	}
 	all := m.chart.protections
 	switch {
 	case kind == Unknown && !m.chart.hasKey(path[len(path)-1]): // one in a wrong place did nothing
-		if p := all.like(path); p != nil {
+		if p := all.like(path); p != nil && !setups[m.chart.Name](m.given, nil).has(p.Name) {
 			return p.Loss + ", if the old release read this key"
 		}
 	case kind == Absent && r.loses != "":

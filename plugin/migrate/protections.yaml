@@ -3,62 +3,65 @@
 # over, the key of this chart that they were for decides, and for a key that no table knows, the
 # words in its name. The first protection that matches counts.
 #   name:   of the protection, in tables
-#   loss:   what a user has to know
+#   loss:   completes "You would lose:"
 #   keys:   keys of this chart
 #   words:  parts of names, in lower case
 - name: encryption
-  loss: connections will NOT be encrypted
+  loss: encryption of connections
   words: [tls, ssl, certificate]
 - name: network
-  loss: connections will NOT be restricted to the sources that were allowed
+  loss: the limits on who may connect
   keys: [networkPolicy.*, "{master,replica,cluster,sentinel}.service.loadBalancerSourceRanges"]
   words: [networkpolicy, sourceranges]
 - name: users
-  loss: users will NOT be restricted by ACL rules
+  loss: the ACL rules of your users
   words: [acl, users]
 - name: commands
-  loss: clients will be able to run commands that were taken away
+  loss: the ban on some commands
+- name: start
+  loss: your own command for the server
 - name: password
-  loss: clients will NOT need the password that was set
+  loss: the password
   keys: ["auth.{enabled,password,existingSecret,existingSecretPasswordKey}"]
   words: [auth, password, secret]
 - name: exposure
-  loss: the servers will NOT be hidden from clients outside the cluster
+  loss: protection from clients outside the cluster
 - name: volumes
-  loss: data will NOT be on persistent volumes as before
+  loss: persistent volumes
   keys: ["{master,replica,cluster}.persistence.*", persistence.*]
   words: [persist, storage, volumeclaim, hostpath]
 - name: durability
-  loss: writes will NOT be persisted as before
+  loss: the way writes are persisted
   keys: [persistenceMode, "{master,replica}.persistenceMode"]
   words: [appendonly, aof]
 - name: copies
-  loss: there will NOT be as many copies of the data
+  loss: copies of the data
   keys: [replica.replicaCount, cluster.replicasPerShard]
   words: [replica, slave]
 - name: failover
-  loss: a lost master will NOT be replaced automatically
+  loss: automatic failover
   keys: [sentinel.enabled]
   words: [sentinel, failover]
 - name: spreading
-  loss: pods will NOT be kept on different nodes or in different zones
+  loss: pods on different nodes or in different zones
   keys: ["{master,replica}.{affinity,podAntiAffinityPreset,topologySpreadConstraints}", "{affinity,podAntiAffinityPreset,topologySpreadConstraints}"]
   words: [affinity, spread]
 - name: placement
-  loss: pods will NOT be kept to the nodes that were chosen
+  loss: the choice of nodes
 - name: reach
-  loss: clients outside the cluster will NOT reach the servers
+  loss: access from outside the cluster
 - name: objects
-  loss: objects of your own, such as a NetworkPolicy, will NOT apply to the new pods
+  loss: your own objects, such as a NetworkPolicy
   keys: [extraDeploy]
 - name: budget
-  loss: a node drain will NOT leave as many pods running as before
+  loss: pods that keep running during a node drain
   keys: ["{master,replica}.pdb.*", pdb.*]
   words: [pdb, disruption]
 - name: memory
-  loss: memory will NOT be limited
+  loss: the memory limit
   keys: ["{master,replica}.resources.limits", resources.limits]
   words: [memory]
 - name: alerts
-  loss: the alerts that were defined will NOT fire
+  loss: your alert rules
+  keys: [metrics.prometheusRule.rules]
   words: [prometheusrule, alert]

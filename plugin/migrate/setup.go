@@ -29,8 +29,13 @@ type setup struct {
 // options are values over defaults that are named where a value is read.
 type options map[string]any
 
+func (o options) at(path string) any { return values.Find(map[string]any(o), path) }
+
+// items returns the mappings in the list at a path.
+func (o options) items(path string) []map[string]any { return mappings(o.at(path)) }
+
 func (o options) on(path string, standard bool) bool {
-	switch value := values.Find(map[string]any(o), path).(type) {
+	switch value := o.at(path).(type) {
 	case nil:
 		return standard
 	case bool:
@@ -41,16 +46,16 @@ func (o options) on(path string, standard bool) bool {
 }
 
 func (o options) count(path string, standard int) int {
-	if n, ok := number(values.Find(map[string]any(o), path)); ok {
+	if n, ok := number(o.at(path)); ok {
 		return n
 	}
 	return standard
 }
 
-func (o options) has(path string) bool { return !isOff(values.Find(map[string]any(o), path)) }
+func (o options) has(path string) bool { return !isOff(o.at(path)) }
 
 func (o options) is(path, value string) bool {
-	return fmt.Sprint(values.Find(map[string]any(o), path)) == value
+	return fmt.Sprint(o.at(path)) == value
 }
 
 // opens reports whether a Service is for clients outside of the cluster.
@@ -72,6 +77,14 @@ func (s *setup) role(o options, labels manifest.Labels, path string, pods int, v
 		s.apart += pods
 	}
 	if options(below).has("resources.limits.memory") {
+		s.limited += pods
+	}
+}
+
+// preset adds the pods of a role of Bitnami's that get their memory limit from a preset. By default, they do.
+func (s *setup) preset(o options, path string, pods int) {
+	preset := o.at(path + ".resourcesPreset")
+	if preset == nil && o.at(path+".resources") == nil || preset != nil && preset != "none" && !o.has(path+".resources") {
 		s.limited += pods
 	}
 }
@@ -120,13 +133,16 @@ func bitnamiSetup(master, count string) func(options, manifest.Labels) setup {
 		replicated := !o.is("architecture", "standalone")
 		if s.sentinel = replicated && o.on("sentinel.enabled", false); s.sentinel {
 			s.role(o, labels, "replica", replicas, o.on("replica.persistence.enabled", true))
+			s.preset(o, "replica", replicas)
 			s.outside = o.opens("sentinel.service") || o.opens("sentinel.masterService")
 			return s
 		}
 		s.role(o, labels, master, o.count(count, 1), o.on(master+".persistence.enabled", true))
+		s.preset(o, master, o.count(count, 1))
 		s.outside = o.opens(master + ".service")
 		if replicated {
 			s.role(o, labels, "replica", replicas, o.on("replica.persistence.enabled", true))
+			s.preset(o, "replica", replicas)
 			s.outside = s.outside || o.opens("replica.service")
 		}
 		return s
@@ -137,6 +153,7 @@ func bitnamiClusterSetup(server string) func(options, manifest.Labels) setup {
 	return func(o options, labels manifest.Labels) setup {
 		s := setup{password: o.on("usePassword", true), tls: o.on("tls.enabled", false), outside: o.opens("service") || o.on("cluster.externalAccess.enabled", false)}
 		s.role(o, labels, server, o.count("cluster.nodes", 6), o.on("persistence.enabled", true))
+		s.preset(o, server, s.servers)
 		return s
 	}
 }
@@ -272,6 +289,11 @@ func selectingOwn(role map[string]any) map[string]any {
 	return out
 }
 
+// has reports whether a setup certainly has a protection.
+func (s setup) has(protection string) bool {
+	return map[string]bool{"password": s.password, "encryption": s.tls, "volumes": s.volumes > 0, "copies": s.servers > 1, "failover": s.sentinel}[protection]
+}
+
 // losses are the protections that the one setup has and the other has not, with the numbers.
 func (before setup) losses(after setup) map[string]string {
 	all := map[string]string{}
@@ -297,7 +319,7 @@ func (before setup) losses(after setup) map[string]string {
 		all["exposure"] = "all Services were of type ClusterIP"
 	}
 	if before.outside && !after.outside {
-		all["reach"] = "a Service was open to them"
+		all["reach"] = "an old Service was open to them. Set master.service.type"
 	}
 	return all
 }

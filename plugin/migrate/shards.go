@@ -24,19 +24,11 @@ func clusterPods(chart string, given map[string]any) (pods, replicas int) {
 
 func (in input) isSharded() bool { return isSharded(in.chart, in.given) }
 
-// kind is the architecture, which has the same names here.
-func kind(in input) result {
-	if in.isSharded() {
-		return result{same: true, note: "a cluster's data does not move by itself: externalMaster copies a single server"}
-	}
-	return result{same: true}
-}
-
 // shards turns the number of all pods into one of shards.
 func shards(in input) result {
 	pods, replicas := clusterPods(in.chart, in.given)
 	n := pods / (replicas + 1)
-	return result{value: n, note: fmt.Sprintf("it counted all pods: %d are %d shards of %d", pods, n, replicas+1)}
+	return result{value: n, note: fmt.Sprintf("%d pods before = %d shards of %d pods now", pods, n, replicas+1)}
 }
 
 // perShard is the number of replicas of each master. With another one, as many pods as there are by

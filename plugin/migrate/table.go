@@ -22,15 +22,17 @@ func Names() []string { return slices.Clone(names) }
 
 // Chart is another chart, and what becomes of its values.
 type Chart struct {
-	Name    string   // as in --from
-	Title   string   // as its users know it
-	Version string   // the one that the table was made from
-	Source  string   // where that can be read
-	Differs []string // what is different whatever the values are
+	Name    string // as in --from
+	Title   string // as its users know it
+	Version string // the one that the table was made from
+	Source  string // where that can be read
+	Release string // the name of the old release, if the user gave it
 
 	words       []string // that what is said of the chart has in it
 	root        *step
 	added       []addition
+	makes       makes
+	before      map[int]map[string]any // other defaults, by the major version that ended them
 	together    *together
 	labels      map[string][]string // of the pods with data; a star is any value
 	protections protections
@@ -46,19 +48,20 @@ type base struct {
 
 // tableFile is the form of a table.
 type tableFile struct {
-	Title    string              `yaml:"title"`
-	Version  string              `yaml:"version"`
-	Source   string              `yaml:"source"`
-	Words    []string            `yaml:"words"` // that what is said of the chart has in it
-	Differs  []string            `yaml:"differs"`
-	Labels   map[string][]string `yaml:"labels"`
-	Together *together           `yaml:"together"`
-	Base     *base               `yaml:"base"`
-	Same     []string            `yaml:"same"`
-	Moved    yaml.Node           `yaml:"moved"`
-	Absent   []group             `yaml:"absent"`
-	Needless []group             `yaml:"needless"`
-	Added    []addition          `yaml:"added"`
+	Title    string                 `yaml:"title"`
+	Version  string                 `yaml:"version"`
+	Source   string                 `yaml:"source"`
+	Words    []string               `yaml:"words"` // that what is said of the chart has in it
+	Makes    *makes                 `yaml:"makes"`
+	Before   map[int]map[string]any `yaml:"before"`
+	Labels   map[string][]string    `yaml:"labels"`
+	Together *together              `yaml:"together"`
+	Base     *base                  `yaml:"base"`
+	Same     []string               `yaml:"same"`
+	Moved    yaml.Node              `yaml:"moved"`
+	Absent   []group                `yaml:"absent"`
+	Needless []group                `yaml:"needless"`
+	Added    []addition             `yaml:"added"`
 }
 
 // group is a number of keys that share a reason.
@@ -76,6 +79,7 @@ type addition struct {
 	Unless []string  `yaml:"unless"` // not where one of these was given
 	If     []string  `yaml:"if"`     // only where all of these hold
 	Why    string    `yaml:"why"`
+	ToDo   bool      `yaml:"todo"` // the user has to check it
 }
 
 // rule says what becomes of a value.
@@ -85,6 +89,7 @@ type rule struct {
 	as     string         // name of a conversion; empty: the value stays as it is
 	words  map[string]any // for values that have other words here
 	note   string
+	todo   string
 	yields []string // other values of the same chart that win over this one
 	needs  []string // others without which this has no effect
 	loses  string   // the protection that goes with a value without a counterpart
@@ -132,8 +137,11 @@ func (c *Chart) read(name string, names *strings.Replacer) {
 			c.added = slices.DeleteFunc(c.added, func(a addition) bool { return a.Key == key })
 		}
 	}
-	c.Title, c.Version, c.Source, c.Differs = file.Title, file.Version, file.Source, file.Differs
-	c.words = file.Words
+	c.Title, c.Version, c.Source = file.Title, file.Version, file.Source
+	c.words, c.before = file.Words, file.Before
+	if file.Makes != nil {
+		c.makes = file.Makes.renamed(names)
+	}
 	if file.Together != nil {
 		c.together = file.Together.renamed(names)
 	}
@@ -191,7 +199,8 @@ type move struct {
 	To     []string       `yaml:"to"` // none: the same key
 	As     string         `yaml:"as"`
 	Words  map[string]any `yaml:"words"` // the value here for each value there
-	Note   string         `yaml:"note"`  // for the user
+	Note   string         `yaml:"note"`  // for a comment
+	ToDo   string         `yaml:"todo"`  // for a comment and the report
 	Yields []string       `yaml:"yields"`
 	Needs  []string       `yaml:"needs"`
 	Loses  string         `yaml:"loses"` // the protection that goes where there is no counterpart
@@ -203,7 +212,7 @@ func (c *Chart) move(pattern string, m move, names *strings.Replacer) {
 		m.To = []string{pattern}
 	}
 	for at, path := range spread(pattern) {
-		r := rule{kind: Differs, as: m.As, words: m.Words, note: strings.TrimSpace(m.Note), yields: renamed(m.Yields, names), needs: renamed(m.Needs, names), loses: m.Loses}
+		r := rule{kind: Differs, as: m.As, words: m.Words, note: strings.TrimSpace(m.Note), todo: m.ToDo, yields: renamed(m.Yields, names), needs: renamed(m.Needs, names), loses: m.Loses}
 		for _, to := range m.To {
 			all := spread(to)
 			r.to = append(r.to, split(all[min(at, len(all)-1)]))

@@ -55,9 +55,14 @@ func TestConditionsAreKeysOfTheOtherChart(t *testing.T) {
 				require.True(t, knows(strings.TrimSuffix(key, "!")), "%s: %s", name, condition)
 			}
 		}
+		for _, s := range append(c.makes.Services, service{If: c.makes.SentinelLogin}) {
+			for _, condition := range s.If {
+				require.True(t, knows(strings.TrimSuffix(condition, "=false")), "%s: %s", name, condition)
+			}
+		}
 		c.root.walk(nil, func(_ []string, r *rule) {
 			for _, key := range slices.Concat(r.yields, r.needs) {
-				require.True(t, key == "" || knows(key), "%s: %s", name, key)
+				require.True(t, key == "" || knows(strings.TrimSuffix(key, "!=false")), "%s: %s", name, key)
 			}
 		})
 	}
@@ -120,6 +125,7 @@ func TestGuessChart(t *testing.T) {
 			resources: {requests: {memory: 256Mi, cpu: 100m}, limits: {memory: 512Mi, cpu: 200m}}, service: {type: ClusterIP}},
 			replica: {replicaCount: 0}, livenessProbe: {enabled: true}, readinessProbe: {enabled: true}, extraEnvVars: []}`, want: "bitnami-redis"},
 		{text: "{controllers: {redis: {containers: {}}}, service: {app: {ports: {}}}}"},
+		{text: "{haMode: {enabled: true}, storage: {requestedSize: 1Gi}, resources: {limits: {cpu: 1, memory: 1Gi}, requests: {cpu: 1, memory: 1Gi}}}"},
 		{text: "{persistenceMode: aof, replica: {replicaCount: 2}}"},
 	} {
 		g := GuessChart(valuesOf(t, tt.text), tt.said, tt.certain)
@@ -178,7 +184,7 @@ func TestTablesHaveNoOtherKeys(t *testing.T) {
 		for pattern, value := range file.Moved {
 			more, _ := value.(map[string]any)
 			for key := range more {
-				require.Contains(t, []string{"to", "as", "words", "note", "doc", "yields", "needs", "loses"}, key, pattern)
+				require.Contains(t, []string{"to", "as", "words", "note", "todo", "yields", "needs", "loses"}, key, pattern)
 			}
 		}
 		decoder := yaml.NewDecoder(bytes.NewReader(data))

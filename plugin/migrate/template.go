@@ -17,6 +17,15 @@ var (
 	namedAction = regexp.MustCompile(`\{\{[^}]*\b(?:include|template) `)
 )
 
+// What is said of values with templates.
+const (
+	notRendered   = "this chart does not render templates here. Write out the result"
+	usesTemplates = "it uses templates of the old chart. Write out the result"
+)
+
+// readsTemplates reports whether a rule's conversion deals with templates itself.
+func (r *rule) readsTemplates() bool { return r.as == "selectors" || r.as == "alerts" }
+
 // templateUse says what a value is as a template.
 type templateUse int
 

@@ -31,7 +31,7 @@ var placement = []string{"affinity", "nodeSelector", "podAntiAffinityPreset", "p
 // servers; or why the value had no effect.
 func (m *migration) together(path []string, r *rule) (*rule, string) {
 	t := m.chart.together
-	if t == nil || len(path) < 2 || !m.allHold(t.If) {
+	if t == nil || len(path) < 2 || !m.given.allHold(t.If) {
 		return r, ""
 	}
 	below := dotted(path[1:])

@@ -119,9 +119,15 @@ func pairs(n *yaml.Node) []*yaml.Node {
 		}
 		out.Content = append(out.Content, e.key, e.value)
 	}
+	own := map[string]entry{}
 	for _, e := range entriesOf(n) {
 		if e.key.ShortTag() != "!!merge" {
-			put(entry{resolved(e.key), resolved(e.value)})
+			e = entry{resolved(e.key), resolved(e.value)}
+			if first, twice := own[e.key.Value]; twice {
+				e.key.HeadComment = lines("# Helm ignored this, because the key is repeated below:", commented(first), e.key.HeadComment)
+			}
+			own[e.key.Value] = e
+			put(e)
 			continue
 		}
 		sources := resolved(e.value)

@@ -12,6 +12,17 @@ func set(top map[string]any, path []string, value any) {
 	top[path[len(path)-1]] = value
 }
 
+// mappings returns the items of a list that are mappings.
+func mappings(list any) (all []map[string]any) {
+	items, _ := list.([]any)
+	for _, item := range items {
+		if table, ok := item.(map[string]any); ok {
+			all = append(all, table)
+		}
+	}
+	return all
+}
+
 // isOff says whether a value asks for nothing: it is empty, or a mapping that
 // is switched off.
 func isOff(value any) bool {
@@ -23,6 +34,8 @@ func isOff(value any) bool {
 	case string:
 		return value == ""
 	case float64:
+		return value == 0
+	case int:
 		return value == 0
 	case []any:
 		return len(value) == 0

@@ -16,8 +16,8 @@ import (
 type migration struct {
 	chart  *Chart
 	source *values.Document
-	given  map[string]any // the values of all layers
-	over   bool           // it lies over another layer, which has the other chart's defaults
+	given  options // the values of all layers
+	over   bool    // it lies over another layer, which has the other chart's defaults
 
 	root   *yaml.Node // the result
 	layout layout
@@ -28,7 +28,6 @@ type migration struct {
 	last    []*yaml.Node // keys of the path of the last entry that was added from the same mapping
 
 	notes   []Note
-	misfits []misfit            // found by an earlier run
 	restore func(string) string // restores the file's own line breaks
 }
 
@@ -74,7 +73,7 @@ func (m *migration) unknown(e entry, path []string, at *step) {
 		m.put(path, e, values.At(m.source.Values, path))
 		return
 	}
-	text := m.chart.Title + " " + m.chart.Version + " has no such key"
+	text := m.chart.Title + " has no such key in " + m.chart.Version
 	if len(m.notes) < patience {
 		if near := spelling.Nearest(e.key.Value, slices.Sorted(maps.Keys(at.below))); len(near) > 0 {
 			text += fmt.Sprintf("; did you mean %q?", near[0])
@@ -96,10 +95,11 @@ func (m *migration) apply(e entry, path []string, r *rule) {
 		m.keep(e, path, r, kind, why)
 		return
 	}
-	if r.as != "selectors" && templateUseOf(value) == plainTemplate && !renders(r.to[0]) {
-		m.note(Differs, path, "it is no template here: write what it renders")
+	if !r.readsTemplates() && templateUseOf(value) == plainTemplate && !renders(r.to[0]) {
+		m.todo(e, path, notRendered)
 	}
 	if r.as == "" && r.words == nil {
+		m.todo(e, path, r.todo)
 		m.move(e, path, r, nil, r.note)
 		return
 	}
@@ -113,8 +113,8 @@ func (m *migration) reasonToKeep(value any, r *rule) (Kind, string) {
 		return Needless, r.note
 	}
 	for _, other := range r.needs {
-		if isOff(values.Find(m.given, other)) {
-			return Needless, "it has no effect without " + other
+		if !m.given.holds(other) {
+			return Needless, "it has no effect without " + strings.TrimSuffix(other, "!=false")
 		}
 	}
 	switch {
@@ -122,11 +122,11 @@ func (m *migration) reasonToKeep(value any, r *rule) (Kind, string) {
 		return r.kind, r.note
 	case value == nil:
 		return Needless, "null: here the default stands"
-	case r.as != "selectors" && templateUseOf(value) == namedTemplate:
-		return Absent, "it uses templates of " + m.chart.Title + ": write what they render"
+	case !r.readsTemplates() && templateUseOf(value) == namedTemplate:
+		return Absent, usesTemplates
 	}
 	for _, other := range r.yields {
-		if !isOff(value) && !isOff(values.Find(m.given, other)) {
+		if !isOff(value) && m.given.has(other) {
 			return Needless, other + " wins over it"
 		}
 	}
@@ -147,9 +147,12 @@ func (m *migration) move(e entry, path []string, r *rule, value any, note string
 		return
 	}
 	m.note(Differs, path, note)
-	key := &yaml.Node{Kind: yaml.ScalarNode, HeadComment: comments}
+	key := &yaml.Node{Kind: yaml.ScalarNode}
 	if node == e.value {
 		key = e.key
+	}
+	if key.HeadComment = comments; note != "" {
+		key.HeadComment = lines(comments, wrap(note))
 	}
 	m.put(to[0], entry{key, node}, value)
 	last := m.last
@@ -172,7 +175,7 @@ func (m *migration) free(places [][]string, key string, value any) [][]string {
 			old := remove(lookUp(m.root, p[:len(p)-1]).value, there.key.Value)
 			m.waiting = lines(m.waiting, old.key.HeadComment, commented(old))
 		}
-		if !m.taken(p) && m.misfit(p) == nil {
+		if !m.taken(p) {
 			free = append(free, p)
 		}
 	}
@@ -195,14 +198,6 @@ func (m *migration) taken(path []string) bool {
 
 // second is a value for a place that another one has taken.
 func (m *migration) second(e entry, path []string, r *rule, value any) {
-	if misfit := m.misfit(r.to[0]); misfit != nil {
-		text := misfit.path + ": " + misfit.why
-		if misfit.lost {
-			text = "LOST: " + text
-		}
-		m.comment(lines(e.key.HeadComment, wrap(text), commented(e)))
-		return
-	}
 	kind := Differs
 	if isOff(value) || fmt.Sprint(value) == fmt.Sprint(values.At(m.want, r.to[0])) {
 		kind = Needless
@@ -242,9 +237,6 @@ const isEmpty = "empty"
 // keep leaves an entry in its place as a comment. Its rule is nil if there is none.
 func (m *migration) keep(e entry, path []string, r *rule, kind Kind, why string) {
 	text := dotted(path) + ": " + why
-	if kind == Absent {
-		text = dotted(path) + ": no counterpart: " + why
-	}
 	if loss := m.loss(path, r, kind); loss != "" {
 		kind, why = Lost, loss+": "+why
 		text = "LOST: " + dotted(path) + ": " + why
@@ -274,6 +266,14 @@ func wrap(text string) string {
 func (m *migration) note(kind Kind, path []string, text string) {
 	if text != "" {
 		m.notes = append(m.notes, Note{Kind: kind, Path: dotted(path), Line: m.source.Line(path), Text: text})
+	}
+}
+
+// todo tells the user to act: in the report, and in a comment above the entry.
+func (m *migration) todo(e entry, path []string, text string) {
+	if text != "" {
+		m.note(ToDo, path, text)
+		e.key.HeadComment = lines(e.key.HeadComment, wrap("To do: "+text))
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
@@ -16,6 +17,10 @@ import (
 type Section struct {
 	Chart string // what a manifest says of the chart: its name, its source and its version
 	Key   string // of a dependency
+	// Global is the umbrella chart's own key global, which Helm passes on to the dependency.
+	Global map[string]any
+	// ArgoCD says that the manifest is an Application that has all its values here, and ignores no differences.
+	ArgoCD bool
 
 	lines       []string // of the file
 	first, last int      // the lines with the values, counted from 0; last is behind them
@@ -35,6 +40,7 @@ var (
 		"spec.source.chart", "spec.source.repoURL", "spec.source.targetRevision",
 		"spec.sources[0].chart", "spec.sources[0].repoURL", "spec.sources[0].targetRevision", "spec.sources[1].chart", "spec.sources[1].repoURL",
 	}
+	otherSources    = []string{"spec.ignoreDifferences", "spec.source.helm.valueFiles", "spec.sources[0].helm.valueFiles", "spec.sources[1].helm.valueFiles"}
 	parameterPlaces = []string{"spec.source.helm.parameters", "spec.sources[0].helm.parameters", "spec.sources[1].helm.parameters"}
 )
 
@@ -72,6 +78,7 @@ func FindSection(data []byte, key string) (*Section, error) {
 		for _, place := range valuePlaces {
 			if e := d.lookUp(document.Content[0], place); e.key != nil && (e.value.Kind == yaml.MappingNode || e.value.Style&yaml.LiteralStyle != 0) {
 				all = append(all, e)
+				s.ArgoCD = place != "spec.values" && !slices.ContainsFunc(otherSources, func(p string) bool { return d.lookUp(document.Content[0], p).key != nil })
 				break
 			}
 		}
@@ -84,6 +91,9 @@ func FindSection(data []byte, key string) (*Section, error) {
 	}
 	e := all[0]
 	if key != "" {
+		if global := d.lookUp(e.value, "global").value; global != nil {
+			_ = global.Decode(&s.Global) // Helm passes on only a mapping
+		}
 		if e = d.lookUp(e.value, key); e.key == nil || e.value.Kind != yaml.MappingNode {
 			return nil, fmt.Errorf("there is no mapping %q", key)
 		}

@@ -36,15 +36,6 @@ func (o Options) Section(data []byte) (*Section, error) {
 	return FindSection(data, key)
 }
 
-// located are a file's values for the chart, in their lines and columns.
-func (o Options) located(data []byte) ([]byte, error) {
-	section, err := o.Section(data)
-	if section == nil || err != nil {
-		return data, err
-	}
-	return section.InPlace(), nil
-}
-
 // FlagError is a flag whose text cannot be read as values.
 type FlagError struct {
 	Flag string

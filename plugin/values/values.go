@@ -21,6 +21,9 @@ type Values struct {
 	// the user meant.
 	Broken bool
 
+	// ArgoCD says that a file is such a manifest: see Section.
+	ArgoCD bool
+
 	// Files are the values files, in their order.
 	Files []*Document
 
@@ -37,8 +40,12 @@ func Read(o Options, defaults *Document, read ReadFile) (*Values, error) {
 		if err != nil {
 			return nil, err
 		}
-		if data, err = o.located(data); err != nil {
+		section, err := o.Section(data)
+		if err != nil {
 			return nil, fmt.Errorf("%s: %w", name, err)
+		}
+		if section != nil {
+			data, v.ArgoCD = section.InPlace(), v.ArgoCD || section.ArgoCD
 		}
 		d := Parse(name, data)
 		v.Files = append(v.Files, d)

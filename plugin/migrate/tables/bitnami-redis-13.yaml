@@ -4,13 +4,20 @@ title: bitnami/redis before 14
 version: 13.0.2
 source: https://github.com/bitnami/charts/tree/4600dcbf1f3bb10490d3381cf2269630b1dc2a4d/bitnami/redis
 words: [bitnami, redis]
-differs:
-  - >-
-    Clients connect to `<release>-valkey-master` instead of `<release>-redis-master`, and to
-    `<release>-valkey-replica` instead of `<release>-redis-slave`.
-  - >-
-    If the old release generated the password, it is in its Secret `<release>-redis`, key `redis-password`: name
-    it in `auth.existingSecret`, or set `auth.password`.
+makes:
+  name: redis
+  services:
+    - {suffix: -master, to: master, in: [standalone, replication]}
+    - {suffix: -slave, to: replica, in: [replication]}
+    - {to: sentinel, in: [sentinel]}
+    - {to: any, in: [sentinel]}
+  pod: -node
+  headless: -headless
+  passwordKey: redis-password
+  volume: redis-data
+  folders: [/opt/bitnami, /bitnami, /health, /scripts]
+  clientLabel: true
+  sentinelLogin: [sentinel.usePassword=false]
 labels:
   app: [redis]
   release: ["*"]
@@ -31,12 +38,13 @@ same:
   - sentinel.{extraEnvVars,extraVolumes,extraVolumeMounts}
   - sentinel.service.{type,annotations,labels}
   - serviceAccount.{create,name,annotations}
-  - networkPolicy.{enabled,allowExternal,ingressNSMatchLabels,ingressNSPodMatchLabels}
+  - networkPolicy.{enabled,ingressNSMatchLabels,ingressNSPodMatchLabels}
   - metrics.enabled
   - metrics.service.{annotations,labels}
   - metrics.serviceMonitor.{namespace,interval,relabelings,metricRelabelings}
   - tls.enabled
 moved:
+  networkPolicy.allowExternal: {needs: [networkPolicy.enabled]}
   "metrics.serviceMonitor.enabled": {needs: [metrics.enabled]}
   podDisruptionBudget.minAvailable: {to: [replica.pdb.minAvailable], as: stay, needs: [podDisruptionBudget.enabled]}
   sentinel.enabled: {as: with-replicas}
@@ -56,7 +64,7 @@ moved:
   existingSecret: {to: [auth.existingSecret], as: not-empty}
   existingSecretPasswordKey: {to: [auth.existingSecretPasswordKey], as: not-empty}
   redisPort: containerPorts.valkey
-  persistence.existingClaim: {to: [master.persistence.existingClaim], as: not-empty, note: the master's alone}
+  persistence.existingClaim: {to: [master.persistence.existingClaim], as: not-empty}
   configmap: {to: [commonConfiguration], as: configuration}
   "{master,slave}.configmap": {to: ["{master,replica}.configuration"], as: configuration}
   "{master,slave}.disableCommands": {to: [commonConfiguration], as: commands, note: "for both roles, because any pod may become master"}
@@ -82,7 +90,7 @@ moved:
   sentinel.{extraEnvVarsCM,extraEnvVarsSecret}: {as: not-empty}
   "{master,slave,sentinel}.resources": "{master,replica,sentinel}.resources"
   "{master,slave}.persistence.{enabled,accessModes,size}": "{master,replica}.persistence.{enabled,accessModes,size}"
-  "{master,slave}.persistence.storageClass": {to: ["{master,replica}.persistence.storageClass"], as: not-empty}
+  "{master,slave}.persistence.storageClass": {to: ["{master,replica}.persistence.storageClass"], as: not-empty, yields: [global.storageClass]}
   "{master,slave}.persistence.{matchLabels,matchExpressions}":
     to: ["{master,replica}.persistence.selector.{matchLabels,matchExpressions}"]
     as: not-empty
@@ -107,8 +115,11 @@ moved:
     to: [tls.existingSecret]
     as: not-empty
     needs: [tls.enabled]
-    note: its certificate needs the names of the new Services too, such as <release>-valkey-master
+    todo: add the names of the new Services to the certificate, such as <new>-valkey-master
   tls.{certFilename,certKeyFilename,certCAFilename}: {as: not-empty, needs: [tls.enabled]}
+  metrics.prometheusRule.{enabled,namespace}: {needs: [metrics.enabled, metrics.prometheusRule.enabled]}
+  metrics.prometheusRule.additionalLabels: {to: [metrics.prometheusRule.labels], as: not-empty, needs: [metrics.enabled, metrics.prometheusRule.enabled]}
+  metrics.prometheusRule.rules: {as: alerts, needs: [metrics.enabled, metrics.prometheusRule.enabled]}
 absent:
   - why: the server is started by the entrypoint, which takes no other command and needs no shell
     keys: ["{master,slave}.{command,preExecCmds}", sentinel.preExecCmds]
@@ -121,7 +132,7 @@ absent:
     keys: [master.persistence.volumes]
   - why: pods are replaced in an order of their own
     keys: ["{master,slave}.statefulset.rollingUpdatePartition", slave.updateStrategy]
-  - why: the pods elect the master, and Sentinels only tell clients; it has no setting for that
+  - why: not needed, because the pods elect the master themselves
     keys: ["sentinel.{initialCheckTimeout,failoverTimeout,parallelSyncs,cleanDelaySeconds,configmap,staticID}"]
   - why: Sentinels run the server's image
     keys: [sentinel.image]
@@ -129,13 +140,9 @@ absent:
     keys:
       - metrics.{image,resources,extraArgs,redisTargetHost,podAnnotations,podLabels,priorityClassName}
       - sentinel.metrics
-  - why: the Service for metrics is inside of the cluster
+  - why: the Service for metrics is always a ClusterIP
     keys: ["metrics.service.{type,externalTrafficPolicy,loadBalancerIP}"]
-  - why: put them into metrics.prometheusRule.rules
-    loses: alerts
-    needs: [metrics.enabled, metrics.prometheusRule.enabled]
-    keys: [metrics.prometheusRule]
-  - why: pods need no right at the Kubernetes API
+  - why: the pods don't use the Kubernetes API
     keys: [rbac, podSecurityPolicy]
   - why: the fsGroup of master.podSecurityContext gives the volume to the server
     keys: [volumePermissions]
@@ -156,14 +163,14 @@ added:
   - key: metrics.redisExporterNames
     value: true
     if: [metrics.enabled]
-    why: dashboards and alerts for redis_exporter go on working
+    why: dashboards and alerts for redis_exporter keep working
   - key: image.repository
     value: library/redis
     unless: [image.repository]
-    why: Redis, as before, because Valkey does not read what a newer Redis has written
+    why: Redis, as before. Valkey can't read the data of Redis 7.4 or later
   - key: image.tag
     value: "7.0"
-    why: name the release of Redis that you run, or a newer one
+    why: set the version of Redis that you run, or a newer one
   - key: auth.existingSecretPasswordKey
     value: redis-password
     if: [existingSecret]
@@ -173,15 +180,15 @@ added:
     value: true
     if: [tls.enabled]
     unless: [tls.authClients]
-    why: clients needed a certificate
+    why: clients need a certificate, as before
   - key: persistenceMode
     value: rdb
     if: [configmap]
-    why: a configuration that says nothing of appendonly leaves it off
+    why: your configuration did not turn appendonly on
   - key: replica.persistence.enabled
     value: true
     if: [cluster.enabled!=false, slave.persistence.enabled!=false]
-    why: a replica gets its data from the master's memory, and is ready sooner without a volume
+    why: the old chart gave replicas volumes. You may turn this off, because replicas copy from the master
   - key: replica.replicaCount
     value: 1
     if: [cluster.enabled!=false, sentinel.enabled]
@@ -191,7 +198,7 @@ added:
     value: ['rename-command FLUSHDB ""', 'rename-command FLUSHALL ""']
     if: ["master.disableCommands!=[]"]
     unless: [master.disableCommands, slave.disableCommands]
-    why: clients could not run these two commands
+    why: FLUSHDB and FLUSHALL stay disabled, as before
   - key: sentinel.downAfterMilliseconds
     value: 20000
     if: [sentinel.enabled, cluster.enabled!=false]

@@ -4,17 +4,16 @@ title: bitnami/redis-cluster
 version: 13.0.5
 source: https://github.com/bitnami/charts/tree/5165628ae06697f8f68a670bef7739d93c4b7f44/bitnami/redis-cluster
 words: [bitnami, redis-cluster]
-differs:
-  - >-
-    Clients connect to `<release>-valkey-cluster` instead of `<release>-redis-cluster`. Clients that know no clusters
-    can use `<release>-valkey-master`.
-  - >-
-    If the old release generated the password, it is in its Secret `<release>-redis-cluster`, key `redis-password`: name
-    it in `auth.existingSecret`, or set `auth.password`.
-  - >-
-    Pods without `resources` have no memory limit here. It was 192 MiB.
-  - >-
-    A cluster's data does not move by itself: `externalMaster` copies a single server. Copy it with a tool.
+makes:
+  name: redis-cluster
+  services:
+    - {to: cluster, in: [cluster]}
+  passwordKey: redis-password
+  volume: redis-data
+  folders: [/opt/bitnami, /bitnami, /health, /scripts]
+  clientLabel: true
+before:
+  10: {redis: {resourcesPreset: none}}
 labels:
   app.kubernetes.io/name: [redis-cluster]
   app.kubernetes.io/instance: ["*"]
@@ -30,7 +29,7 @@ same:
   - "{podSecurityContext,containerSecurityContext}"
   - serviceAccount.{create,name,annotations,automountServiceAccountToken}
   - pdb.create
-  - persistence.{storageClass,accessModes,size,annotations,labels}
+  - persistence.{accessModes,size,annotations,labels}
   - service.{annotations,labels,sessionAffinity}
   - service.headless.annotations
   - metrics.enabled
@@ -40,7 +39,8 @@ same:
   - networkPolicy.{enabled,allowExternal,allowExternalEgress,extraIngress,extraEgress,ingressNSMatchLabels,ingressNSPodMatchLabels}
   - tls.enabled
 moved:
-  serviceBindings.enabled: {as: not-empty, yields: [existingSecret], note: "the Secret is <release>-valkey-svcbind"}
+  persistence.storageClass: {yields: [global.storageClass]}
+  serviceBindings.enabled: {as: not-empty, yields: [existingSecret], todo: point your bindings to the Secret <new>-valkey-svcbind}
   cluster.nodes: {to: [cluster.shards], as: shards}
   cluster.replicas: {to: [cluster.replicasPerShard], as: per-shard}
   metrics.serviceMonitor.enabled: {needs: [metrics.enabled]}
@@ -63,7 +63,7 @@ moved:
   tls.existingSecret:
     as: not-empty
     needs: [tls.enabled]
-    note: its certificate needs the names of the new Services too, such as <release>-valkey-cluster, and of the pods
+    todo: add the names of the new Services to the certificate, such as <new>-valkey-cluster, and of the pods
   tls.certificatesSecret:
     to: [tls.existingSecret]
     as: not-empty
@@ -99,13 +99,19 @@ moved:
   redis.useAOFPersistence: {to: [persistenceMode], words: {true: aof, false: rdb, "yes": aof, "no": rdb}}
   redis.defaultConfigOverride: {to: [commonConfiguration], as: configuration}
   redis.configmap: {to: [commonConfiguration], as: configuration, yields: [redis.defaultConfigOverride]}
+  metrics.prometheusRule.{enabled,namespace}: {needs: [metrics.enabled, metrics.prometheusRule.enabled]}
+  metrics.prometheusRule.additionalLabels: {to: [metrics.prometheusRule.labels], as: not-empty, needs: [metrics.enabled, metrics.prometheusRule.enabled]}
+  metrics.prometheusRule.rules: {as: alerts, needs: [metrics.enabled, metrics.prometheusRule.enabled]}
 absent:
   - why: name a domain in externalAccess.domain, in which each pod then has a host name and a load balancer; or let clients use the write endpoint, with cluster.service.type LoadBalancer
     loses: reach
     needs: [cluster.externalAccess.enabled]
     keys: [cluster.externalAccess]
   - why: the server is started by the entrypoint, which takes no other command and needs no shell
-    keys: ["redis.{command,args}", diagnosticMode]
+    keys: [diagnosticMode]
+  - why: the entrypoint starts the server. Put its flags into commonConfiguration
+    loses: start
+    keys: ["redis.{command,args}"]
   - why: write the fields of the pod that the chart has values for; others can be set with a post-renderer
     keys: ["redis.{hostNetwork,shareProcessNamespace}"]
   - why: write an affinity instead
@@ -125,13 +131,9 @@ absent:
     keys:
       - metrics.{image,resourcesPreset,resources,extraArgs,extraEnvVars,containerPorts,podAnnotations,podLabels}
       - metrics.{containerSecurityContext,priorityClassName}
-  - why: the Service for metrics is inside of the cluster
+  - why: the Service for metrics is always a ClusterIP
     keys: ["metrics.service.{type,clusterIP,loadBalancerIP,loadBalancerClass}", metrics.service.ports.appProtocol]
-  - why: put them into metrics.prometheusRule.rules
-    loses: alerts
-    needs: [metrics.enabled, metrics.prometheusRule.enabled]
-    keys: [metrics.prometheusRule]
-  - why: pods need no right at the Kubernetes API
+  - why: the pods don't use the Kubernetes API
     keys: [rbac]
   - why: the fsGroup of podSecurityContext gives the volume to the server
     keys: [volumePermissions]
@@ -155,20 +157,25 @@ needless:
   - why: the policy is always written
     keys: [persistentVolumeClaimRetentionPolicy.enabled]
 added:
+  - key: resources
+    value: {requests: {cpu: 100m, memory: 128Mi}, limits: {memory: 192Mi}}
+    unless: [redis.resourcesPreset]
+    why: Bitnami's default limit since 2024. Raise or remove it if your old pods had more
+    todo: true
   - key: metrics.redisExporterNames
     value: true
     if: [metrics.enabled]
-    why: dashboards and alerts for redis_exporter go on working
+    why: dashboards and alerts for redis_exporter keep working
   - key: architecture
     value: cluster
     why: keys are spread over several masters
   - key: image.repository
     value: library/redis
     unless: [image.repository]
-    why: Redis, as before, because Valkey does not read what a newer Redis has written
+    why: Redis, as before. Valkey can't read the data of Redis 7.4 or later
   - key: image.tag
     value: "8.10.0"
-    why: name the release of Redis that you run, or a newer one
+    why: set the version of Redis that you run, or a newer one
   - key: auth.existingSecretPasswordKey
     value: redis-password
     if: [existingSecret]
@@ -178,4 +185,4 @@ added:
     value: true
     if: [tls.enabled]
     unless: [tls.authClients]
-    why: clients needed a certificate
+    why: clients need a certificate, as before

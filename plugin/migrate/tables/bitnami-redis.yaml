@@ -2,19 +2,29 @@
 # Same: the same key with the same meaning. Moved: another key, or another form
 # (`as`: a conversion in convert*.go). Absent: what has no counterpart. Needless:
 # nothing to do. Added: defaults of that chart that are written out.
+# Makes: its objects, see old.go. Before: other defaults before a major version.
 title: bitnami/redis
 version: 23.1.1
 source: https://github.com/bitnami/charts/tree/5165628ae06697f8f68a670bef7739d93c4b7f44/bitnami/redis
 words: [bitnami, redis]
-differs:
-  - >-
-    Clients connect to `<release>-valkey-master` instead of `<release>-redis-master`, and to
-    `<release>-valkey-replica` instead of `<release>-redis-replicas`.
-  - >-
-    If the old release generated the password, it is in its Secret `<release>-redis`, key `redis-password`: name
-    it in `auth.existingSecret`, or set `auth.password`.
-  - >-
-    Pods without `resources` have no memory limit here. Since release 19 of the old chart it was 192 MiB.
+makes:
+  name: redis
+  services:
+    - {suffix: -master, to: master, in: [standalone, replication]}
+    - {suffix: -replicas, to: replica, in: [replication]}
+    - {to: sentinel, in: [sentinel]}
+    - {to: any, in: [sentinel]}
+    - {suffix: -master, to: master, in: [sentinel], if: [sentinel.masterService.enabled]}
+    - {suffix: -master, to: master, in: [sentinel], if: [sentinel.service.createMaster]}
+  pod: -node
+  headless: -headless
+  passwordKey: redis-password
+  volume: redis-data
+  folders: [/opt/bitnami, /bitnami, /health, /scripts]
+  clientLabel: true
+  sentinelLogin: [auth.sentinel=false]
+before:
+  19: {master: {resourcesPreset: none}, replica: {resourcesPreset: none}, networkPolicy: {enabled: false}}
 labels:
   app.kubernetes.io/name: [redis]
   app.kubernetes.io/instance: ["*"]
@@ -43,7 +53,7 @@ same:
   - "{master,replica}.{updateStrategy,priorityClassName,hostAliases,podLabels,podAnnotations}"
   - "{master,replica}.{schedulerName,nodeSelector,tolerations,lifecycleHooks}"
   - "{master,replica}.{extraVolumes,extraVolumeMounts,sidecars,initContainers}"
-  - "{master,replica}.persistence.{enabled,storageClass,accessModes,size,annotations,labels,selector,dataSource}"
+  - "{master,replica}.persistence.{enabled,accessModes,size,annotations,labels,selector,dataSource}"
   - "{master,replica}.service.{type,clusterIP,annotations,sessionAffinity,internalTrafficPolicy}"
   - "{master,replica}.pdb.create"
   - "{master,replica}.serviceAccount.{create,name,automountServiceAccountToken,annotations}"
@@ -56,14 +66,16 @@ same:
   - metrics.service.ports.http
   - metrics.service.annotations
   - metrics.{serviceMonitor,podMonitor}.{namespace,interval,scrapeTimeout,relabelings,metricRelabelings,honorLabels,podTargetLabels}
-  - networkPolicy.{enabled,allowExternal,allowExternalEgress,extraIngress,extraEgress,ingressNSMatchLabels,ingressNSPodMatchLabels}
+  - networkPolicy.{enabled,extraIngress,extraEgress,ingressNSMatchLabels,ingressNSPodMatchLabels}
   - networkPolicy.metrics.{allowExternal,ingressNSMatchLabels,ingressNSPodMatchLabels}
   - serviceAccount.{create,name,automountServiceAccountToken,annotations}
   - tls.enabled
   - replica.autoscaling.enabled
 moved:
+  networkPolicy.{allowExternal,allowExternalEgress}: {needs: [networkPolicy.enabled!=false]}
+  "{master,replica}.persistence.storageClass": {yields: [global.storageClass]}
   replica.autoscaling.{maxReplicas,targetCPU}: {as: not-empty}
-  serviceBindings.enabled: {as: not-empty, yields: [auth.existingSecret], note: "the Secret is <release>-valkey-svcbind"}
+  serviceBindings.enabled: {as: not-empty, yields: [auth.existingSecret], todo: point your bindings to the Secret <new>-valkey-svcbind}
   replica.autoscaling.minReplicas: {to: [replica.replicaCount], as: nodes, needs: [replica.autoscaling.enabled]}
   "metrics.{serviceMonitor,podMonitor}.enabled": {needs: [metrics.enabled]}
   "{master,replica}.podAntiAffinityPreset": {as: apart}
@@ -90,7 +102,7 @@ moved:
   "{master,replica}.extraFlags": {to: ["{master,replica}.configuration"], as: flags}
   existingConfigmap:
     as: not-empty
-    note: the server reads the key valkey.conf of it (there it was redis.conf, master.conf and replica.conf)
+    todo: add the key valkey.conf to this ConfigMap. The keys redis.conf, master.conf and replica.conf are not read
   master.count: master.replicaCount
   replica.replicaCount: {as: nodes, yields: [replica.autoscaling.enabled]}
   "{master,replica}.containerPorts.redis": {to: [containerPorts.valkey], note: both roles have the same port}
@@ -105,7 +117,7 @@ moved:
   replica.externalMaster.{host,port}:
     to: ["externalMaster.{host,port}"]
     as: only-if-enabled
-    note: until the release is promoted; log in there with externalMaster.existingSecret
+    todo: set externalMaster.existingSecret. The release follows this server until you promote it
   "{master,replica,sentinel}.annotations": "{master,replica,sentinel}.annotations"
   "{master,replica}.persistence.{medium,sizeLimit,existingClaim}": {as: not-empty}
   sentinel.persistence.{medium,sizeLimit}: {as: not-empty}
@@ -138,27 +150,32 @@ moved:
   tls.existingSecret:
     as: not-empty
     needs: [tls.enabled]
-    note: its certificate needs the names of the new Services too, such as <release>-valkey-master
+    todo: add the names of the new Services to the certificate, such as <new>-valkey-master
   tls.certificatesSecret:
     to: [tls.existingSecret]
     as: not-empty
     needs: [tls.enabled]
     yields: [tls.existingSecret]
   tls.{certFilename,certKeyFilename,certCAFilename}: {as: not-empty, needs: [tls.enabled]}
+  metrics.prometheusRule.{enabled,namespace}: {needs: [metrics.enabled, metrics.prometheusRule.enabled]}
+  metrics.prometheusRule.additionalLabels: {to: [metrics.prometheusRule.labels], as: not-empty, needs: [metrics.enabled, metrics.prometheusRule.enabled]}
+  metrics.prometheusRule.rules: {as: alerts, needs: [metrics.enabled, metrics.prometheusRule.enabled]}
 absent:
   - why: clients log in to Sentinels with the release's password
     needs: [auth.acl.enabled]
     keys: [auth.acl.sentinel]
   - why: the server is started by the entrypoint, which takes no other command and needs no shell
-    keys:
-      - "{master,replica,sentinel}.{command,args,preExecCmds,enableServiceLinks}"
-      - diagnosticMode
+    keys: ["sentinel.{command,args,preExecCmds}", diagnosticMode]
+  - why: the entrypoint starts the server. Put its flags into commonConfiguration
+    loses: start
+    keys: ["{master,replica}.{command,args,preExecCmds}"]
   - why: a StatefulSet is the only kind
     keys: ["{master,replica}.kind"]
   - why: write the fields of the pod that the chart has values for; others can be set with a post-renderer
     keys:
       - "{master,replica}.{extraPodSpec,dnsPolicy,dnsConfig,shareProcessNamespace,minReadySeconds}"
       - sentinel.extraPodSpec
+      - "{master,replica,sentinel}.enableServiceLinks"
   - why: write an affinity instead
     keys: ["{master,replica}.podAffinityPreset"]
   - why: write an affinity instead
@@ -169,7 +186,7 @@ absent:
   - why: a Service of your own can have it (extraDeploy)
     keys:
       - "{master,replica}.service.{extraPorts,sessionAffinityConfig}"
-      - master.service.{portNames,externalIPs}
+      - master.service.portNames
       - sentinel.service.{extraPorts,sessionAffinityConfig}
       - sentinel.service.headless.extraPorts
       - sentinel.masterService.{extraPorts,sessionAffinityConfig}
@@ -177,11 +194,15 @@ absent:
     keys: [sentinel.externalMaster]
   - why: each replica holds all data, so that more of them need no less memory
     keys: [replica.autoscaling.targetMemory]
-  - why: the pods elect the master, and Sentinels only tell clients; it has no setting for that
+  - why: not needed, because the pods elect the master themselves
     keys:
       - sentinel.{getMasterTimeout,automateClusterRecovery,redisShutdownWaitFailover,failoverTimeout,parallelSyncs,replicaSyncCheck,configuration}
   - why: name a domain in externalAccess.domain, in which each pod then has a host name and a load balancer
-    keys: [sentinel.externalAccess]
+    loses: reach
+    keys: [sentinel.externalAccess, useExternalDNS]
+  - why: a Service of your own can have it (extraDeploy)
+    loses: reach
+    keys: [master.service.externalIPs]
   - why: Sentinels run the server's image
     keys: [sentinel.image]
   - why: the volume of a Sentinel starts empty
@@ -191,22 +212,18 @@ absent:
       - metrics.{image,containerPorts,startupProbe,livenessProbe,readinessProbe,customStartupProbe,customLivenessProbe}
       - metrics.{customReadinessProbe,command,redisTargetHost,extraArgs,extraEnvVars,containerSecurityContext}
       - metrics.{extraVolumes,extraVolumeMounts,resourcesPreset,resources,podLabels,podAnnotations}
-  - why: the Service for metrics is inside of the cluster
+  - why: the Service for metrics is always a ClusterIP
     keys: ["metrics.service.{type,externalTrafficPolicy,extraPorts,loadBalancerIP,loadBalancerClass,loadBalancerSourceRanges,clusterIP}"]
   - why: it has no such field here; write a monitor of your own (extraDeploy)
     keys: ["metrics.{serviceMonitor,podMonitor}.{port,tlsConfig,targetLimit,additionalEndpoints}"]
-  - why: put them into metrics.prometheusRule.rules
-    loses: alerts
-    needs: [metrics.enabled, metrics.prometheusRule.enabled]
-    keys: [metrics.prometheusRule]
-  - why: pods need no right at the Kubernetes API
+  - why: the pods don't use the Kubernetes API
     keys: [rbac, kubectl]
   - why: the fsGroup of master.podSecurityContext gives the volume to the server
     keys: [volumePermissions]
   - why: set the kernel's parameters on the node, or in podSecurityContext.sysctls
     keys: [sysctl]
   - why: it is not in this chart
-    keys: [useExternalDNS, podSecurityPolicy, secretAnnotations]
+    keys: [podSecurityPolicy, secretAnnotations]
   - why: names of pods are always used
     keys: [useHostnames, nameResolutionThreshold, nameResolutionTimeout]
 needless:
@@ -241,6 +258,29 @@ needless:
   - why: the Service is there with metrics.enabled
     keys: [metrics.service.enabled]
 added:
+  - key: master.resources
+    value: &limit {requests: {cpu: 100m, memory: 128Mi}, limits: {memory: 192Mi}}
+    if: [architecture!=standalone, sentinel.enabled]
+    unless: [replica.resources, replica.resourcesPreset]
+    why: &nano Bitnami's default limit since 2024. Raise or remove it if your old pods had more
+    todo: true
+  - key: master.resources
+    value: *limit
+    if: [architecture=standalone]
+    unless: [master.resourcesPreset]
+    why: *nano
+    todo: true
+  - key: master.resources
+    value: *limit
+    unless: [sentinel.enabled, master.resourcesPreset]
+    why: *nano
+    todo: true
+  - key: replica.resources
+    value: *limit
+    if: [architecture!=standalone]
+    unless: [replica.resourcesPreset]
+    why: *nano
+    todo: true
   - key: replica.autoscaling.targetCPU
     value: 80
     if: [replica.autoscaling.enabled]
@@ -254,14 +294,14 @@ added:
   - key: metrics.redisExporterNames
     value: true
     if: [metrics.enabled]
-    why: dashboards and alerts for redis_exporter go on working
+    why: dashboards and alerts for redis_exporter keep working
   - key: image.repository
     value: library/redis
     unless: [image.repository]
-    why: Redis, as before, because Valkey does not read what a newer Redis has written
+    why: Redis, as before. Valkey can't read the data of Redis 7.4 or later
   - key: image.tag
     value: "8.10.0"
-    why: name the release of Redis that you run, or a newer one
+    why: set the version of Redis that you run, or a newer one
   - key: auth.existingSecretPasswordKey
     value: redis-password
     if: [auth.existingSecret]
@@ -271,31 +311,31 @@ added:
     value: true
     if: [tls.enabled]
     unless: [tls.authClients]
-    why: clients needed a certificate
+    why: clients need a certificate, as before
   - key: persistenceMode
     value: rdb
     if: [commonConfiguration]
     unless: [existingConfigmap]
-    why: a configuration that says nothing of appendonly leaves it off
+    why: your configuration did not turn appendonly on
   - key: replica.persistence.enabled
     value: true
     if: [architecture!=standalone, replica.persistence.enabled!=false]
-    why: a replica gets its data from the master's memory, and is ready sooner without a volume
+    why: the old chart gave replicas volumes. You may turn this off, because replicas copy from the master
   - key: replica.replicaCount
     value: 3
     if: [architecture!=standalone]
     unless: [replica.replicaCount, sentinel.enabled]
-    why: three replicas beside the master (two by default here)
+    why: three replicas, as before. The default here is two
   - key: commonConfiguration
     value: ['rename-command FLUSHDB ""', 'rename-command FLUSHALL ""']
     if: ["master.disableCommands!=[]"]
     unless: [master.disableCommands, replica.disableCommands, existingConfigmap]
-    why: clients could not run these two commands
+    why: FLUSHDB and FLUSHALL stay disabled, as before
   - key: sentinel.downAfterMilliseconds
     value: 60000
     if: [sentinel.enabled, architecture!=standalone]
     unless: [sentinel.downAfterMilliseconds]
-    why: a minute until a failover; 1500, the default here, makes it seconds
+    why: a failover takes a minute, as before. Remove this, and it takes seconds
   - key: sentinel.announceHostnames
     value: true
     if: [tls.enabled, sentinel.enabled, architecture!=standalone]

@@ -7,15 +7,6 @@ base:
   table: bitnami-redis
   names: {master: primary, Master: Primary, redis: valkey}
   without: [image.repository, image.tag, auth.acl, replica.autoscaling.targetCPU, replica.autoscaling.maxReplicas, replica.autoscaling]
-differs:
-  - >-
-    Clients connect to `<release>-valkey-master` instead of `<release>-valkey-primary`, and to
-    `<release>-valkey-replica` instead of `<release>-valkey-replicas`.
-  - >-
-    If the old release generated the password, it is in its Secret `<release>-valkey`, key `valkey-password`:
-    name it in `auth.existingSecret`, or set `auth.password`.
-  - >-
-    Pods without `resources` have no memory limit here. It was 192 MiB.
 moved:
   image.repository: {as: repository}
   image.tag: {as: tag}
@@ -33,6 +24,10 @@ needless:
   - why: Helm knows the version
     keys: [apiVersions]
 added:
+  - key: sentinel.masterSet
+    value: myprimary
+    if: [sentinel.enabled, architecture!=standalone]
+    why: clients ask Sentinels for this name
   - key: replica.autoscaling.targetCPU
     value: 80
     if: [replica.autoscaling.hpa.enabled]

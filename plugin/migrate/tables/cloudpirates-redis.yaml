@@ -4,19 +4,25 @@ title: cloudpirates/redis
 version: 0.34.18
 source: https://github.com/CloudPirates-io/helm-charts/tree/983ec96e1b6a94e22169f1757d50d0658071c5f9/charts/redis
 words: [cloudpirates, redis]
-differs:
-  - >-
-    Clients connect to `<release>-valkey-master` to write, and to `<release>-valkey-replica` to read, instead
-    of `<release>-redis` for both.
-  - >-
-    If the old release generated the password, it is in its Secret `<release>-redis`, key `redis-password`: name
-    it in `auth.existingSecret`, or set `auth.password`.
-  - >-
-    Pods without `resources` have no memory limit here. Before release 0.27 of the old chart it was 128 MiB.
+makes:
+  name: redis
+  services:
+    - {to: master, in: [standalone]}
+    - {suffix: -master, to: master, in: [replication]}
+    - {suffix: -sentinel, to: sentinel, in: [sentinel]}
+    - {suffix: -master, to: master, in: [sentinel], if: [sentinel.masterService.enabled]}
+    - {to: any, in: [replication, sentinel]}
+    - {to: cluster, in: [cluster]}
+  headless: -headless
+  passwordKey: redis-password
+  volume: data
+  folders: [/usr/local/etc/redis, /scripts]
+  sentinelLogin: [auth.sentinel=false]
 labels:
   app.kubernetes.io/name: [redis]
   app.kubernetes.io/instance: ["*"]
 same:
+  - architecture
   - global.imagePullSecrets
   - "{clusterDomain,namespaceOverride,commonLabels,commonAnnotations}"
   - image.{repository,pullPolicy}
@@ -28,9 +34,10 @@ same:
   - sentinel.{quorum,downAfterMilliseconds,extraVolumeMounts}
   - sentinel.{livenessProbe,readinessProbe}.{enabled,initialDelaySeconds,periodSeconds,timeoutSeconds,failureThreshold,successThreshold}
   - sentinel.service.{type,ipFamilies,ipFamilyPolicy}
-  - networkPolicy.{enabled,allowExternal,extraIngress,extraEgress}
+  - networkPolicy.{enabled,extraIngress,extraEgress}
   - tls.enabled
 moved:
+  networkPolicy.allowExternal: {needs: [networkPolicy.enabled]}
   "metrics.serviceMonitor.enabled": {needs: [metrics.enabled]}
   pdb.minAvailable: {to: [replica.pdb.minAvailable], as: stay, needs: [pdb.enabled]}
   sentinel.enabled: {as: with-replicas}
@@ -40,7 +47,6 @@ moved:
   image.tag: {as: tag}
   auth.password: {yields: [auth.existingSecret]}
   auth.existingSecretPasswordKey: {as: not-empty}
-  architecture: {as: kind}
   replicaCount: {to: [replica.replicaCount], as: one-less}
   clusterReplicaCount: {to: [cluster.replicasPerShard], as: per-shard}
   service.clusterPort: containerPorts.bus
@@ -51,7 +57,7 @@ moved:
   containerSecurityContext: {to: [master.containerSecurityContext, replica.containerSecurityContext]}
   priorityClassName: {to: [master.priorityClassName, replica.priorityClassName]}
   config.content: {to: [commonConfiguration], as: configuration, yields: [config.existingConfigmap]}
-  config.existingConfigmap: {to: [existingConfigmap], as: not-empty, note: the server reads the key valkey.conf of it}
+  config.existingConfigmap: {to: [existingConfigmap], as: not-empty, todo: add the key valkey.conf to this ConfigMap}
   extraConfig:
     to: [commonConfiguration]
     as: configuration
@@ -59,7 +65,7 @@ moved:
   extraFlags: {to: [commonConfiguration], as: flags, yields: [config.existingConfigmap]}
   externalMaster.{host,port}:
     as: only-if-enabled
-    note: until the release is promoted; log in there with externalMaster.existingSecret
+    todo: set externalMaster.existingSecret. The release follows this server until you promote it
   service.type: master.service.type
   service.annotations: {to: [master.service.annotations, replica.service.annotations]}
   service.port: {to: [master.service.ports.valkey, replica.service.ports.valkey]}
@@ -74,7 +80,7 @@ moved:
       - master.persistence.{enabled,storageClass,annotations,labels,size}
       - replica.persistence.{enabled,storageClass,annotations,labels,size}
   persistence.accessMode: {to: [master.persistence.accessModes, replica.persistence.accessModes], as: list}
-  persistence.existingClaim: {to: [master.persistence.existingClaim], as: not-empty, note: the master's alone}
+  persistence.existingClaim: {to: [master.persistence.existingClaim], as: not-empty}
   persistentVolumeClaimRetentionPolicy.{whenScaled,whenDeleted}:
     to:
       - master.persistentVolumeClaimRetentionPolicy.{whenScaled,whenDeleted}
@@ -102,14 +108,14 @@ moved:
   sentinel.resources: sentinel.resources
   sentinel.masterService.type: {to: [master.service.type], as: not-empty}
   sentinel.masterService.{annotations,ipFamilies,ipFamilyPolicy}: {to: ["master.service.{annotations,ipFamilies,ipFamilyPolicy}"], as: not-empty}
-  networkPolicy.egressEnabled: {to: [networkPolicy.allowExternalEgress], words: {true: false, false: true}}
+  networkPolicy.egressEnabled: {to: [networkPolicy.allowExternalEgress], words: {true: false, false: true}, needs: [networkPolicy.enabled]}
   initContainer.resources: {to: [entrypoint.resources], as: not-empty}
   auth.acl.{existingSecret,existingSecretACLKey}: {as: not-empty, needs: [auth.acl.enabled]}
   tls.authClients: {needs: [tls.enabled]}
   tls.existingSecret:
     as: not-empty
     needs: [tls.enabled]
-    note: its certificate needs the names of the new Services too, such as <release>-valkey-master
+    todo: add the names of the new Services to the certificate, such as <new>-valkey-master
   tls.{certFilename,certKeyFilename,certCAFilename}: {as: not-empty, needs: [tls.enabled]}
 absent:
   - why: with TLS, the port of every Service is for TLS
@@ -146,13 +152,13 @@ absent:
     keys: [customScripts]
   - why: there is no exporter, every pod serves its metrics itself
     keys: [metrics.image, metrics.resources, metrics.port, metrics.extraArgs, auth.metrics]
-  - why: the Service for metrics is inside of the cluster
+  - why: the Service for metrics is always a ClusterIP
     keys: ["metrics.service.{type,name,loadBalancerIP,loadBalancerSourceRanges,clusterIP,nodePort}"]
   - why: monitors look into the release's namespace
     keys: [metrics.serviceMonitor.namespaceSelector]
   - why: Sentinels run the server's image
     keys: [sentinel.image]
-  - why: the pods elect the master, and Sentinels only tell clients; it has no setting for that
+  - why: not needed, because the pods elect the master themselves
     keys: [sentinel.config.loglevel, sentinel.monitorTarget, sentinel.failoverTimeout, sentinel.parallelSyncs, sentinel.discoveryTimeout]
   - why: the write endpoint of every pod takes its place
     keys: ["sentinel.masterService.{checkInterval,image,resources,verbose,affinity}"]
@@ -185,18 +191,18 @@ added:
   - key: metrics.redisExporterNames
     value: true
     if: [metrics.enabled]
-    why: dashboards and alerts for redis_exporter go on working
+    why: dashboards and alerts for redis_exporter keep working
   - key: image.repository
     value: library/redis
     unless: [image.repository]
-    why: Redis, as before, because Valkey does not read what a newer Redis has written
+    why: Redis, as before. Valkey can't read the data of Redis 7.4 or later
   - key: image.tag
     value: "8.10.0"
-    why: name the release of Redis that you run, or a newer one
+    why: set the version of Redis that you run, or a newer one
   - key: architecture
     value: standalone
     unless: [architecture]
-    why: no replicas
+    why: one server, as before
   - key: cluster.replicasPerShard
     value: 0
     if: [architecture=cluster]
@@ -211,15 +217,15 @@ added:
     value: true
     if: [tls.enabled]
     unless: [tls.authClients]
-    why: clients needed a certificate
+    why: clients need a certificate, as before
   - key: persistenceMode
     value: rdb
-    why: snapshots; aof loses a second of writes at most
+    why: snapshots, as before. With aof, a crash loses at most a second of writes
   - key: replica.persistence.enabled
     value: true
     if: [architecture=replication, persistence.enabled!=false]
-    why: a replica gets its data from the master's memory, and is ready sooner without a volume
+    why: the old chart gave replicas volumes. You may turn this off, because replicas copy from the master
   - key: sentinel.announceHostnames
     value: true
     if: [sentinel.enabled, architecture=replication]
-    why: clients were told names
+    why: Sentinels gave clients host names; this keeps it

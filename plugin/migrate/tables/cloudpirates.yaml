@@ -4,15 +4,18 @@ title: cloudpirates/valkey
 version: 0.25.5
 source: https://github.com/CloudPirates-io/helm-charts/tree/983ec96e1b6a94e22169f1757d50d0658071c5f9/charts/valkey
 words: [cloudpirates, valkey]
-differs:
-  - >-
-    Clients connect to `<release>-valkey-master` to write, and to `<release>-valkey-replica` to read, instead
-    of `<release>-valkey` for both.
-  - >-
-    If the old release generated the password, it is in its Secret `<release>-valkey`, key `password`: name it in
-    `auth.existingSecret`, or set `auth.password`.
-  - >-
-    Pods without `resources` have no memory limit here. Before release 0.20 of the old chart it was 64 MiB.
+makes:
+  name: valkey
+  services:
+    - {to: master, in: [standalone]}
+    - {suffix: -master, to: master, in: [replication]}
+    - {suffix: -sentinel, to: sentinel, in: [sentinel]}
+    - {suffix: -master, to: master, in: [sentinel], if: [sentinel.masterProxy.enabled]}
+    - {to: any, in: [replication, sentinel]}
+  headless: -headless
+  passwordKey: password
+  volume: data
+  folders: [/etc/valkey, /scripts]
 labels:
   app.kubernetes.io/name: [valkey]
   app.kubernetes.io/instance: ["*"]
@@ -50,7 +53,7 @@ moved:
   config.maxMemoryPolicy: {to: [commonConfiguration], as: directive maxmemory-policy, needs: [config.maxMemory], yields: [config.existingConfigmap]}
   config.save: {to: [commonConfiguration], as: directive save, yields: [config.existingConfigmap]}
   config.extraConfig: {to: [commonConfiguration], as: directive, yields: [config.existingConfigmap]}
-  config.existingConfigmap: {to: [existingConfigmap], as: not-empty, note: the server reads the key valkey.conf of it}
+  config.existingConfigmap: {to: [existingConfigmap], as: not-empty, todo: add the key valkey.conf to this ConfigMap}
   externalReplica.{host,port}: {to: ["externalMaster.{host,port}"], as: only-if-enabled, note: until the release is promoted}
   externalReplica.auth.{existingSecret,existingSecretPasswordKey}:
     to: ["externalMaster.{existingSecret,existingSecretPasswordKey}"]
@@ -68,7 +71,7 @@ moved:
     to:
       - master.persistence.{enabled,storageClass,annotations,labels,size,accessModes}
       - replica.persistence.{enabled,storageClass,annotations,labels,size,accessModes}
-  persistence.existingClaim: {to: [master.persistence.existingClaim], as: not-empty, note: the master's alone}
+  persistence.existingClaim: {to: [master.persistence.existingClaim], as: not-empty}
   persistentVolumeClaimRetentionPolicy.{whenScaled,whenDeleted}:
     to:
       - master.persistentVolumeClaimRetentionPolicy.{whenScaled,whenDeleted}
@@ -101,7 +104,7 @@ moved:
   tls.existingSecret:
     as: not-empty
     needs: [tls.enabled]
-    note: its certificate needs the names of the new Services too, such as <release>-valkey-master
+    todo: add the names of the new Services to the certificate, such as <new>-valkey-master
   tls.{certFilename,certKeyFilename,certCAFilename}: {as: not-empty, needs: [tls.enabled]}
 absent:
   - why: with TLS, the port of every Service is for TLS
@@ -110,14 +113,17 @@ absent:
   - why: addresses are what the pods have; see master.service.ipFamilies
     keys: [ipFamily]
   - why: write the object (extraDeploy)
-    keys: [ingress, gatewayAPI]
+    loses: reach
+    keys: [gatewayAPI]
+  - why: an Ingress carries only HTTP
+    keys: [ingress]
   - why: there is no exporter, every pod serves its metrics itself
     keys: [metrics.image, metrics.resources, metrics.extraEnvVars]
   - why: monitors look into the release's namespace
     keys: [metrics.serviceMonitor.namespaceSelector]
   - why: Sentinels run the server's image
     keys: [sentinel.image]
-  - why: the pods elect the master, and Sentinels only tell clients; it has no setting for that
+  - why: not needed, because the pods elect the master themselves
     keys: [sentinel.failoverTimeout, sentinel.parallelSyncs]
   - why: the write endpoint of every pod takes the proxy's place
     keys: ["sentinel.masterProxy.{image,checkInterval,checkRise,checkFall,resources}"]
@@ -138,11 +144,11 @@ added:
   - key: metrics.redisExporterNames
     value: true
     if: [metrics.enabled]
-    why: dashboards and alerts for redis_exporter go on working
+    why: dashboards and alerts for redis_exporter keep working
   - key: architecture
     value: standalone
     unless: [architecture]
-    why: no replicas
+    why: one server, as before
   - key: auth.existingSecretPasswordKey
     value: password
     if: [auth.existingSecret]
@@ -152,20 +158,20 @@ added:
     value: true
     if: [tls.enabled]
     unless: [tls.authClients]
-    why: clients needed a certificate
+    why: clients need a certificate, as before
   - key: persistenceMode
     value: rdb
-    why: snapshots; aof loses a second of writes at most
+    why: snapshots, as before. With aof, a crash loses at most a second of writes
   - key: commonConfiguration
     value: ["save 900 1 300 10 60 10000"]
     if: [config.save!=]
     unless: [config.save, config.existingConfigmap]
-    why: the times of its snapshots
+    why: the old schedule of snapshots
   - key: replica.persistence.enabled
     value: true
     if: [architecture=replication, persistence.enabled!=false]
-    why: a replica gets its data from the master's memory, and is ready sooner without a volume
+    why: the old chart gave replicas volumes. You may turn this off, because replicas copy from the master
   - key: sentinel.announceHostnames
     value: true
     if: [sentinel.enabled, architecture=replication]
-    why: clients were told names
+    why: Sentinels gave clients host names; this keeps it

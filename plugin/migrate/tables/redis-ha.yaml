@@ -4,14 +4,15 @@ title: dandydeveloper/redis-ha
 version: 4.39.0
 source: https://github.com/DandyDeveloper/charts/tree/6224454507be15acba7a619c33fa6148a06bcf85/charts/redis-ha
 words: [redis-ha]
-differs:
-  - >-
-    Clients connect to `<release>-valkey-master` instead of `<release>-redis-ha-haproxy`, and to
-    `<release>-valkey-sentinel` instead of port 26379 of `<release>-redis-ha`. Pods have no Services of their
-    own.
-  - >-
-    The pods elect the master themselves. Sentinels are only for clients that use them: without such clients,
-    set `sentinel.enabled: false`.
+makes:
+  name: redis-ha
+  services:
+    - {to: sentinel, in: [sentinel]}
+    - {suffix: -haproxy, to: master, in: [sentinel], if: [haproxy.enabled]}
+  pod: -server
+  volume: data
+  folders: [/readonly-config, /health, /data/conf]
+  sentinelLogin: [auth]
 labels:
   app: [redis-ha]
   release: ["*"]
@@ -104,8 +105,13 @@ moved:
     to: [tls.existingSecret]
     as: not-empty
     needs: [redis.tlsPort]
-    note: its certificate needs the names of the new Services too, such as <release>-valkey-master
+    todo: add the names of the new Services to the certificate, such as <new>-valkey-master
   tls.{certFile,keyFile,caCertFile}: {to: ["tls.{certFilename,certKeyFilename,certCAFilename}"], as: not-empty, needs: [redis.tlsPort]}
+  prometheusRule.{enabled,namespace}: {to: ["metrics.prometheusRule.{enabled,namespace}"], as: not-empty, needs: [exporter.enabled, prometheusRule.enabled]}
+  prometheusRule.additionalLabels: {to: [metrics.prometheusRule.labels], as: not-empty, needs: [exporter.enabled, prometheusRule.enabled]}
+  prometheusRule.rules: {to: [metrics.prometheusRule.rules], as: alerts, needs: [exporter.enabled, prometheusRule.enabled]}
+  networkPolicy.ingressRules: {to: [networkPolicy.extraIngress], as: policy allowExternal, needs: [networkPolicy.enabled]}
+  networkPolicy.egressRules: {to: [networkPolicy.extraEgress], as: policy allowExternalEgress, needs: [networkPolicy.enabled]}
 absent:
   - why: set tls.enabled, and name a Secret with the certificate in tls.existingSecret
     loses: encryption
@@ -116,13 +122,19 @@ absent:
       - haproxy.{deploymentAnnotations,podAnnotations,resources,emptyDir,podDisruptionBudget,stickyBalancing,priorityClassName}
       - haproxy.{serviceAccountName,serviceAccount,metrics,init,timeout,checkInterval,checkFall,securityContext}
       - haproxy.{containerSecurityContext,hardAntiAffinity,additionalAffinities,affinity,customConfig,extraConfig,lifecycle}
-      - haproxy.{tests,IPv6,networkPolicy}
+      - haproxy.{tests,IPv6}
       - haproxy.readOnly.enabled
-      - haproxy.service.externalIPs
   - why: with a replica that is never master there is replica.lastResort, for all of them
     keys: [ro_replicas]
   - why: the server is started by the entrypoint, which takes no other command and needs no shell
-    keys: [redis.customCommand, redis.customArgs, sentinel.customCommand, sentinel.customArgs, redis.lifecycle]
+    keys: [sentinel.customCommand, sentinel.customArgs, redis.lifecycle]
+  - why: the entrypoint starts the server. Put its flags into commonConfiguration
+    loses: start
+    keys: [redis.customCommand, redis.customArgs]
+  - why: a Service of your own can have it (extraDeploy)
+    loses: reach
+    needs: [haproxy.enabled]
+    keys: [haproxy.service.externalIPs]
   - why: name ConfigMaps and Secrets in master.extraEnvVarsCM and master.extraEnvVarsSecret, and those of replica
     keys: [redis.envFrom]
   - why: set the field with a post-renderer
@@ -139,14 +151,12 @@ absent:
     keys: [hostPath]
   - why: copy data as the guide says (docs/migrate.md)
     keys: [restore]
-  - why: put them into metrics.prometheusRule.rules
-    loses: alerts
-    needs: [prometheusRule.enabled]
-    keys: [prometheusRule]
-  - why: rules have another form; see networkPolicy.extraIngress and extraEgress
+  - why: Prometheus' own interval applies
+    keys: [prometheusRule.interval]
+  - why: there is no HAProxy. Write the rules in networkPolicy.extraIngress
     loses: network
-    needs: [networkPolicy.enabled]
-    keys: [networkPolicy.ingressRules, networkPolicy.egressRules]
+    needs: [haproxy.enabled]
+    keys: [haproxy.networkPolicy]
   - why: it is not in this chart (commonLabels and commonAnnotations are for all objects)
     keys: [networkPolicy.annotations, networkPolicy.labels, configmap, configmapTest]
   - why: set the kernel's parameters on the node, or in podSecurityContext.sysctls
@@ -155,7 +165,7 @@ absent:
     keys: ["exporter.{image,tag,pullPolicy,portName,scrapePath,address,resources,extraArgs,script,livenessProbe,readinessProbe}"]
   - why: it has no such field here; write a monitor of your own (extraDeploy)
     keys: ["exporter.serviceMonitor.{telemetryPath,endpointAdditionalProperties,disableAPICheck}"]
-  - why: pods need no right at the Kubernetes API
+  - why: the pods don't use the Kubernetes API
     keys: [rbac]
 needless:
   - why: keys are exchanged by elliptic curves
@@ -167,20 +177,25 @@ needless:
   - why: no pod becomes master before it has asked the others, and a cut-off one refuses writes
     keys: [splitBrainDetection]
 added:
+  - key: networkPolicy.allowExternal
+    value: false
+    if: [networkPolicy.enabled]
+    unless: [haproxy.enabled]
+    why: the old NetworkPolicy let no other pods in
   - key: metrics.redisExporterNames
     value: true
     if: [exporter.enabled]
-    why: dashboards and alerts for redis_exporter go on working
+    why: dashboards and alerts for redis_exporter keep working
   - key: image.repository
     value: library/redis
     unless: [image.repository]
-    why: Redis, as before, because Valkey does not read what a newer Redis has written
+    why: Redis, as before. Valkey can't read the data of Redis 7.4 or later
   - key: image.tag
     value: 8.8.0-alpine
-    why: name the release of Redis that you run, or a newer one
+    why: set the version of Redis that you run, or a newer one
   - key: sentinel.enabled
     value: true
-    why: a Sentinel in each pod
+    why: the old chart had Sentinels. Turn this off if no client asks them
   - key: sentinel.downAfterMilliseconds
     value: 10000
     unless: [sentinel.config.down-after-milliseconds]
@@ -188,7 +203,7 @@ added:
   - key: auth.enabled
     value: false
     unless: [auth]
-    why: no password, for anybody who reaches the port
+    why: no password, as before
   - key: auth.existingSecretPasswordKey
     value: auth
     if: [existingSecret]
@@ -208,10 +223,10 @@ added:
     value: true
     if: [redis.tlsPort]
     unless: [redis.authClients]
-    why: clients needed a certificate
+    why: clients need a certificate, as before
   - key: persistenceMode
     value: rdb
-    why: snapshots; aof loses a second of writes at most
+    why: snapshots, as before. With aof, a crash loses at most a second of writes
   - key: commonConfiguration
     value: [maxmemory-policy volatile-lru]
     if: [redis.config.maxmemory]
@@ -221,12 +236,12 @@ added:
     value: [save 900 1]
     if: [redis.config.save!=]
     unless: [redis.config.save, redis.customConfig]
-    why: the times of its snapshots
+    why: the old schedule of snapshots
   - key: commonConfiguration
     value: ['rename-command FLUSHDB ""', 'rename-command FLUSHALL ""']
     if: ["redis.disableCommands!=[]"]
     unless: [redis.disableCommands, redis.customConfig]
-    why: clients could not run these two commands
+    why: FLUSHDB and FLUSHALL stay disabled, as before
   - key: minReplicasToWrite
     value: 1
     unless: [redis.config.min-replicas-to-write, redis.customConfig]
@@ -235,26 +250,26 @@ added:
     value: hard
     unless: [hardAntiAffinity, affinity, additionalAffinities]
     if: [hardAntiAffinity!=false]
-    why: one pod on a node
+    why: one pod per node, as before
   - key: master.persistence.size
     value: 10Gi
     unless: [persistentVolume.size]
     if: [persistentVolume.enabled!=false]
-    why: its volumes
+    why: the old default size was 10Gi
   - key: replica.podAntiAffinityPreset
     value: hard
     unless: [hardAntiAffinity, affinity, additionalAffinities]
     if: [hardAntiAffinity!=false]
-    why: one pod on a node
+    why: one pod per node, as before
   - key: replica.persistence.enabled
     value: true
     if: [persistentVolume.enabled!=false]
-    why: a replica gets its data from the master's memory, and is ready sooner without a volume
+    why: the old chart gave replicas volumes. You may turn this off, because replicas copy from the master
   - key: replica.persistence.size
     value: 10Gi
     unless: [persistentVolume.size]
     if: [persistentVolume.enabled!=false]
-    why: its volumes
+    why: the old default size was 10Gi
   - key: sentinel.announceHostnames
     value: true
     if: [redis.tlsPort]

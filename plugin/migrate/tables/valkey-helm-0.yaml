@@ -6,10 +6,13 @@ words: [valkey-helm]
 base:
   table: valkey-helm
   without: [persistence, extraConfig, extraEnv, networkPolicy, sentinel, haproxy, sentinel.downAfterMilliseconds, sentinel.announceHostnames, master.persistence.enabled]
-differs:
-  - >-
-    Clients connect to `<release>-valkey-master` instead of `<release>-valkey`, and to
-    `<release>-valkey-replica`, which has replicas only, instead of `<release>-valkey-read`.
+makes:
+  name: valkey
+  services:
+    - {to: master, in: [standalone, replication]}
+    - {suffix: -read, to: replica, in: [replication]}
+  volume: valkey-data
+  folders: [/etc/valkey, /scripts, /valkey-users-secret, /valkey-auth-secret]
 moved:
   dataStorage.enabled: {to: [master.persistence.enabled], as: alone}
   dataStorage.persistentVolumeClaimName: {to: [master.persistence.existingClaim], as: alone}
@@ -27,10 +30,11 @@ moved:
   metrics.service.extraLabels: metrics.service.labels
   metrics.{serviceMonitor,podMonitor}.extraLabels: metrics.{serviceMonitor,podMonitor}.labels
   metrics.{serviceMonitor,podMonitor}.additionalLabels: {to: ["metrics.{serviceMonitor,podMonitor}.labels"], as: not-empty}
+  networkPolicy.ingress: {to: [networkPolicy.extraIngress], as: policy allowExternal}
+  networkPolicy.egress: {to: [networkPolicy.extraEgress], as: policy allowExternalEgress}
 absent:
-  - why: what the policy allows is said by allowExternal, extraIngress and extraEgress
-    loses: network
-    keys: [networkPolicy]
+  - why: use commonLabels and commonAnnotations
+    keys: ["networkPolicy.{labels,annotations}"]
   - why: the data is in /data/valkey
     keys: [dataStorage.subPath]
   - why: a path on the node is no storage for a StatefulSet; use a local volume and its storage class
@@ -48,4 +52,4 @@ added:
     value: false
     if: [replica.enabled!=true]
     unless: [dataStorage.enabled]
-    why: no volume
+    why: no volume, as before

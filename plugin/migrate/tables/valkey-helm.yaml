@@ -4,10 +4,17 @@ title: valkey-io/valkey-helm
 version: 1.0.0
 source: https://github.com/valkey-io/valkey-helm/blob/03c4e55c5d16d3e97760c1da6288e7cc2fe6c6f2/valkey/values.yaml
 words: [valkey-helm]
-differs:
-  - >-
-    Clients connect to `<release>-valkey-master` instead of `<release>-valkey` or `<release>-valkey-haproxy`,
-    and to `<release>-valkey-replica`, which has replicas only, instead of `<release>-valkey-read`.
+makes:
+  name: valkey
+  services:
+    - {to: master, in: [standalone, replication]}
+    - {suffix: -sentinel, to: sentinel, in: [sentinel]}
+    - {suffix: -haproxy, to: master, in: [sentinel], if: [haproxy.enabled]}
+    - {suffix: -read, to: replica, in: [replication, sentinel]}
+  headless: -headless
+  volume: valkey-data
+  folders: [/etc/valkey, /scripts, /valkey-users-secret, /valkey-auth-secret]
+  sentinelLogin: [auth.enabled]
 labels:
   app.kubernetes.io/name: [valkey]
   app.kubernetes.io/instance: ["*"]
@@ -22,13 +29,14 @@ same:
   - metrics.service.annotations
   - metrics.{serviceMonitor,podMonitor}.{annotations,interval,scrapeTimeout,relabelings,metricRelabelings,honorLabels,podTargetLabels}
   - replica.service.{type,clusterIP,annotations}
-  - networkPolicy.{enabled,allowExternal,allowExternalEgress,ingressNSMatchLabels,ingressNSPodMatchLabels,extraIngress,extraEgress}
+  - networkPolicy.{enabled,ingressNSMatchLabels,ingressNSPodMatchLabels,extraIngress,extraEgress}
   - sentinel.{enabled,masterSet,quorum,downAfterMilliseconds,podLabels,podAnnotations,nodeSelector,tolerations}
   - sentinel.persistence.{enabled,size,storageClass,accessModes}
   - sentinel.persistentVolumeClaimRetentionPolicy.{whenDeleted,whenScaled}
   - sentinel.service.{type,clusterIP,annotations}
   - tls.enabled
 moved:
+  networkPolicy.{allowExternal,allowExternalEgress}: {needs: [networkPolicy.enabled]}
   "metrics.{serviceMonitor,podMonitor}.enabled": {needs: [metrics.enabled]}
   terminationGracePeriodSeconds: {to: [master.terminationGracePeriodSeconds, replica.terminationGracePeriodSeconds], as: grace}
   sentinel.replicas: sentinel.replicaCount
@@ -87,8 +95,7 @@ moved:
     to:
       - master.{customStartupProbe,customLivenessProbe,customReadinessProbe}
       - replica.{customStartupProbe,customLivenessProbe,customReadinessProbe}
-    as: not-empty
-    note: what it runs must be in the image
+    as: probe
   extraInitContainers: {to: [master.initContainers, replica.initContainers]}
   extraContainers: {to: [master.sidecars, replica.sidecars]}
   extraVolumes: {to: [master.extraVolumes, replica.extraVolumes]}
@@ -98,7 +105,7 @@ moved:
       - master.persistence.{enabled,size,storageClass,accessModes,labels,annotations}
       - replica.persistence.{enabled,size,storageClass,accessModes,labels,annotations}
     as: not-empty
-  persistence.existingClaim: {to: [master.persistence.existingClaim], as: not-empty, note: the master's alone}
+  persistence.existingClaim: {to: [master.persistence.existingClaim], as: not-empty}
   extraConfig: {to: [commonConfiguration], as: configuration}
   valkeyLogLevel: {to: [commonConfiguration], as: directive loglevel}
   extraEnv: {to: [master.extraEnvVars, replica.extraEnvVars]}
@@ -122,9 +129,12 @@ moved:
   tls.existingSecret:
     as: not-empty
     needs: [tls.enabled]
-    note: its certificate needs the names of the new Services too, such as <release>-valkey-master
+    todo: add the names of the new Services to the certificate, such as <new>-valkey-master
   tls.{serverPublicKey,serverKey,caPublicKey}: {to: ["tls.{certFilename,certKeyFilename,certCAFilename}"], as: not-empty, needs: [tls.enabled]}
   tls.requireClientCertificate: {to: [tls.authClients], needs: [tls.enabled]}
+  metrics.prometheusRule.{enabled,namespace}: {needs: [metrics.enabled, metrics.prometheusRule.enabled]}
+  metrics.prometheusRule.{labels,extraLabels}: {to: [metrics.prometheusRule.labels], as: not-empty, needs: [metrics.enabled, metrics.prometheusRule.enabled]}
+  metrics.prometheusRule.rules: {as: alerts, needs: [metrics.enabled, metrics.prometheusRule.enabled]}
 absent:
   - why: name a Secret with the certificate in tls.existingSecret
     needs: [tls.enabled]
@@ -134,10 +144,10 @@ absent:
   - why: a Service has no such field here
     keys: ["{service,replica.service,sentinel.service}.appProtocol"]
   - why: it is not in this chart (commonLabels and commonAnnotations are for all objects)
-    keys: [networkPolicy.labels, networkPolicy.annotations]
+    keys: [networkPolicy.labels, networkPolicy.annotations, "metrics.prometheusRule.{annotations,extraAnnotations}"]
   - why: Sentinels ask for the password where the servers do, as the default user
-    keys: ["sentinel.{password,existingSecret,passwordKey,monitorUser}"]
-  - why: the pods elect the master, and Sentinels only tell clients; it has no setting for that
+    keys: ["sentinel.{auth,password,existingSecret,passwordKey,monitorUser}"]
+  - why: not needed, because the pods elect the master themselves
     keys: ["sentinel.{failoverTimeout,parallelSyncs,extraConfig,preStopFailover,preStopFailoverTimeoutSeconds,minReadySeconds,startupTimeoutSeconds}", "sentinel.{initialTopologyWaitSeconds,masterRecordRefreshSeconds,orphanCheckSeconds}"]
   - why: there is no HAProxy, the write endpoint of every pod takes its place
     keys:
@@ -150,14 +160,10 @@ absent:
     keys: [persistence.hostPath]
   - why: there is no exporter, every pod serves its metrics itself
     keys: [metrics.exporter]
-  - why: the Service for metrics is inside of the cluster, and has no such field
+  - why: the Service for metrics is always a ClusterIP, and has no such field
     keys: [metrics.service.type, metrics.service.appProtocol]
   - why: it has no such field here; write a monitor of your own (extraDeploy)
     keys: ["metrics.{serviceMonitor,podMonitor}.{port,targetLimit}"]
-  - why: put them into metrics.prometheusRule.rules
-    loses: alerts
-    needs: [metrics.enabled, metrics.prometheusRule.enabled]
-    keys: [metrics.prometheusRule]
 needless:
   - why: keys are exchanged by elliptic curves
     keys: [tls.dhParamKey]
@@ -175,15 +181,15 @@ added:
   - key: metrics.redisExporterNames
     value: true
     if: [metrics.enabled]
-    why: dashboards and alerts for redis_exporter go on working
+    why: dashboards and alerts for redis_exporter keep working
   - key: architecture
     value: standalone
     unless: [replica.enabled]
-    why: no replicas
+    why: one server, as before
   - key: auth.enabled
     value: false
     unless: [auth.enabled]
-    why: no password, for anybody who reaches the port
+    why: no password, as before
   - key: auth.existingSecretPasswordKey
     value: default
     if: [auth.usersExistingSecret]
@@ -206,7 +212,7 @@ added:
     value: false
     if: [replica.enabled!=true]
     unless: [persistence.enabled]
-    why: no volume
+    why: no volume, as before
   - key: sentinel.downAfterMilliseconds
     value: 5000
     if: [sentinel.enabled, replica.enabled]
@@ -215,7 +221,7 @@ added:
   - key: replica.persistence.enabled
     value: true
     if: [replica.enabled=true]
-    why: a replica gets its data from the master's memory, and is ready sooner without a volume
+    why: the old chart gave replicas volumes. You may turn this off, because replicas copy from the master
   - key: sentinel.announceHostnames
     value: true
     if: [tls.enabled, sentinel.enabled, replica.enabled]

@@ -1,18 +1,19 @@
 # Migrated from bitnami/redis before 14
 # from the days of stable/redis
 image:
+  # this chart needs Redis 7.0 or later; it reads the data of 6.2.1
   tag: "7.0"
-  # added, the default of bitnami/redis before 14: Redis, as before, because Valkey does
-  # not read what a newer Redis has written
+  # Added: Redis, as before. Valkey can't read the data of Redis 7.4 or later
   repository: library/redis
 architecture: replication
 replica:
   replicaCount: 2
   persistence:
     size: 50Gi
-    # added, the default of bitnami/redis before 14: a replica gets its data from the
-    # master's memory, and is ready sooner without a volume
+    # Added: the old chart gave replicas volumes. You may turn this off, because replicas
+    # copy from the master
     enabled: true
+  # The labelSelector named the old pods. Without it, this chart selects its own
   affinity:
     podAntiAffinity:
       requiredDuringSchedulingIgnoredDuringExecution:
@@ -20,7 +21,7 @@ replica:
 auth:
   existingSecret: sessions
   password: "" # see the secret
-  # added, the default of bitnami/redis before 14: the key of the password in the Secret
+  # Added: the key of the password in the Secret
   existingSecretPasswordKey: redis-password
 master:
   persistence:
@@ -29,14 +30,12 @@ master:
     limits: {memory: 2Gi}
 commonConfiguration: |
   maxmemory 1500mb
-  # appendonly yes (not for the configuration: set persistenceMode instead)
-  # added, the default of bitnami/redis before 14: clients could not run these two
-  # commands
+  # appendonly yes (now persistenceMode)
+  # Added: FLUSHDB and FLUSHALL stay disabled, as before
   rename-command FLUSHDB ""
   rename-command FLUSHALL ""
 persistenceMode: aof
 metrics:
   enabled: true
-  # added, the default of bitnami/redis before 14: dashboards and alerts for
-  # redis_exporter go on working
+  # Added: dashboards and alerts for redis_exporter keep working
   redisExporterNames: true

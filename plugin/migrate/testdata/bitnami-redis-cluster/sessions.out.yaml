@@ -4,12 +4,12 @@ auth:
   password: s3cret # rotated every year
 cluster:
   # three masters
+  # 6 pods before = 3 shards of 2 pods now
   shards: 3
   replicasPerShard: 1
-  # LOST: cluster.externalAccess: clients outside the cluster will NOT reach the servers:
-  # name a domain in externalAccess.domain, in which each pod then has a host name and a
-  # load balancer; or let clients use the write endpoint, with cluster.service.type
-  # LoadBalancer
+  # LOST: cluster.externalAccess: access from outside the cluster: name a domain in
+  # externalAccess.domain, in which each pod then has a host name and a load balancer; or
+  # let clients use the write endpoint, with cluster.service.type LoadBalancer
   # externalAccess:
   #   enabled: true
   #   service:
@@ -18,10 +18,11 @@ cluster:
 commonConfiguration: |
   maxmemory 3gb
   maxmemory-policy allkeys-lru
-  # cluster-node-timeout 15000 (not for the configuration: the pods of a shard notice by themselves that its master is lost)
+  # cluster-node-timeout 15000 (the pods of a shard notice by themselves that its master is lost)
 resources:
   limits:
     memory: 4Gi
+# The labelSelector named the old pods. Without it, this chart selects its own
 affinity:
   podAntiAffinity:
     requiredDuringSchedulingIgnoredDuringExecution:
@@ -32,22 +33,18 @@ persistence:
 # minAvailable: 3
 metrics:
   enabled: true
-  # LOST: metrics.prometheusRule: the alerts that were defined will NOT fire: put them
-  # into metrics.prometheusRule.rules
-  # prometheusRule:
-  #   enabled: true
-  #   rules:
-  #     - alert: RedisDown
-  #       expr: redis_up == 0
-  # added, the default of bitnami/redis-cluster: dashboards and alerts for redis_exporter
-  # go on working
+  prometheusRule:
+    enabled: true
+    # To do: check that these rules select the new release's metrics
+    rules:
+      - alert: RedisDown
+        expr: redis_up == 0
+  # Added: dashboards and alerts for redis_exporter keep working
   redisExporterNames: true
-# added, the default of bitnami/redis-cluster: keys are spread over several masters
+# Added: keys are spread over several masters
 architecture: cluster
 image:
-  # added, the default of bitnami/redis-cluster: Redis, as before, because Valkey does not
-  # read what a newer Redis has written
+  # Added: Redis, as before. Valkey can't read the data of Redis 7.4 or later
   repository: library/redis
-  # added, the default of bitnami/redis-cluster: name the release of Redis that you run,
-  # or a newer one
+  # Added: set the version of Redis that you run, or a newer one
   tag: 8.10.0

@@ -1,10 +1,10 @@
 # Migrated from bitnami/redis
 # Redis for the shop, three nodes
-# fullnameOverride: left out, because the old release's objects have these names, and
-# both releases run side by side while data is copied
+# fullnameOverride: left out, because the old release's objects have these names
 # fullnameOverride: redis
-# global.imageRegistry: left out, because the images of this release are others: copy
-# the server's and the entrypoint's to mirror.example.org, then set global.imageRegistry
+# To do: copy the server's and the entrypoint's image to mirror.example.org, then set
+# global.imageRegistry
+# global.imageRegistry: left out
 # imageRegistry: mirror.example.org
 architecture: replication
 auth:
@@ -12,10 +12,12 @@ auth:
   existingSecretPasswordKey: redis-password
 tls:
   enabled: true
+  # To do: add the names of the new Services to the certificate, such as
+  # <new>-valkey-master
   existingSecret: redis-tls
   certFilename: tls.crt
   certKeyFilename: tls.key
-  # added, the default of bitnami/redis: clients needed a certificate
+  # Added: clients need a certificate, as before
   authClients: true
 sentinel:
   enabled: true
@@ -25,27 +27,35 @@ sentinel:
     podAntiAffinity:
       requiredDuringSchedulingIgnoredDuringExecution:
         - topologyKey: kubernetes.io/hostname
-  # added, the default of bitnami/redis: a minute until a failover; 1500, the default
-  # here, makes it seconds
+  # Added: a failover takes a minute, as before. Remove this, and it takes seconds
   downAfterMilliseconds: 60000
-  # added, the default of bitnami/redis: clients compare the names of the servers with
-  # their certificate
+  # Added: clients compare the names of the servers with their certificate
   announceHostnames: true
 # master.persistence.enabled: bitnami/redis does not read it with Sentinel: all servers
 # have the values of replica
 # enabled: false # a leftover from the time before Sentinel
 replica:
+  # 3 pods before = 1 master and 2 replicas now
   replicaCount: 2
   persistence:
     size: 20Gi
-    # added, the default of bitnami/redis: a replica gets its data from the master's memory,
-    # and is ready sooner without a volume
+    # Added: the old chart gave replicas volumes. You may turn this off, because replicas
+    # copy from the master
     enabled: true
   # never two on a node
+  # The labelSelector named the old pods. Without it, this chart selects its own
   affinity:
     podAntiAffinity:
       requiredDuringSchedulingIgnoredDuringExecution:
         - topologyKey: kubernetes.io/hostname
+  # Added: Bitnami's default limit since 2024. Raise or remove it if your old pods had
+  # more
+  resources:
+    limits:
+      memory: 192Mi
+    requests:
+      cpu: 100m
+      memory: 128Mi
 master:
   persistence:
     size: 20Gi
@@ -53,17 +63,23 @@ master:
     podAntiAffinity:
       requiredDuringSchedulingIgnoredDuringExecution:
         - topologyKey: kubernetes.io/hostname
+  # Added: Bitnami's default limit since 2024. Raise or remove it if your old pods had
+  # more
+  resources:
+    limits:
+      memory: 192Mi
+    requests:
+      cpu: 100m
+      memory: 128Mi
 networkPolicy:
   enabled: true
   allowExternal: false
 image:
-  # added, the default of bitnami/redis: Redis, as before, because Valkey does not read
-  # what a newer Redis has written
+  # Added: Redis, as before. Valkey can't read the data of Redis 7.4 or later
   repository: library/redis
-  # added, the default of bitnami/redis: name the release of Redis that you run, or a
-  # newer one
+  # Added: set the version of Redis that you run, or a newer one
   tag: 8.10.0
-# added, the default of bitnami/redis: clients could not run these two commands
+# Added: FLUSHDB and FLUSHALL stay disabled, as before
 commonConfiguration: |
   rename-command FLUSHDB ""
   rename-command FLUSHALL ""

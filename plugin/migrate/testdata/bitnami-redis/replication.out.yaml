@@ -8,6 +8,7 @@ auth:
   # rotated in May
   password: "s3cret" # quoted on purpose
 image:
+  # Bitnami's images don't work here. This uses the official image
   repository: library/redis
   tag: 7.2.4
 
@@ -29,17 +30,17 @@ master:
     externalTrafficPolicy: Local
     ports:
       valkey: 6380
-  # master.kind: no counterpart: a StatefulSet is the only kind
+  # master.kind: a StatefulSet is the only kind
   # kind: StatefulSet
-  # LOST: master.replicas: there will NOT be as many copies of the data, if the old
-  # release read this key: bitnami/redis 23.1.1 has no such key
+  # master.replicas: bitnami/redis has no such key in 23.1.1
   # replicas: 2
+# for both roles, because any pod may become master
 commonConfiguration: |
   rename-command FLUSHALL ""
   # tuned
   maxmemory 512mb
     # indented
-  # appendonly no (not for the configuration: set persistenceMode instead)
+  # appendonly no (now persistenceMode)
   save 600 1
 
 replica:
@@ -47,12 +48,20 @@ replica:
   persistence:
     size: 20Gi # big enough
     storageClass: fast
-    # added, the default of bitnami/redis: a replica gets its data from the master's memory,
-    # and is ready sooner without a volume
+    # Added: the old chart gave replicas volumes. You may turn this off, because replicas
+    # copy from the master
     enabled: true
   # replica.terminationGracePeriodSeconds: handing over and saving may take 60 seconds,
   # which is the least here
   # terminationGracePeriodSeconds: 30
+  # Added: Bitnami's default limit since 2024. Raise or remove it if your old pods had
+  # more
+  resources:
+    limits:
+      memory: 192Mi
+    requests:
+      cpu: 100m
+      memory: 128Mi
 persistenceMode: rdb
 
 metrics:
@@ -60,20 +69,20 @@ metrics:
   serviceMonitor:
     enabled: true
     labels: {release: prom}
-  # metrics.image: no counterpart: there is no exporter, every pod serves its metrics
-  # itself
+  # metrics.image: there is no exporter, every pod serves its metrics itself
   # image:
   #   # mirrored
   #   registry: registry.example.org
-  # added, the default of bitnami/redis: dashboards and alerts for redis_exporter go on
-  # working
+  # Added: dashboards and alerts for redis_exporter keep working
   redisExporterNames: true
 
 tls:
   enabled: true
+  # To do: add the names of the new Services to the certificate, such as
+  # <new>-valkey-master
   existingSecret: redis-tls
-  # added, the default of bitnami/redis: clients needed a certificate
+  # Added: clients need a certificate, as before
   authClients: true
-# extraDploy: bitnami/redis 23.1.1 has no such key; did you mean "extraDeploy"?
+# extraDploy: bitnami/redis has no such key in 23.1.1; did you mean "extraDeploy"?
 # extraDploy: [] # a slip of the pen
 # The end.

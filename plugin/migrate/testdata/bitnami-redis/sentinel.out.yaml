@@ -9,36 +9,54 @@ master:
     # sentinel.masterService.enabled: the write endpoint is always there
     # enabled: true
     type: NodePort
-    # master.service.nodePorts.valkey: left out, because the old release has it while both
-    # run. Set it here once that is removed
-    # redis: 30079
+    # To do: master.service.nodePorts.valkey: left out, because the old release uses it. Set
+    # it again when that is uninstalled
+    # nodePorts:
+    #   valkey: 30079
+  # Added: Bitnami's default limit since 2024. Raise or remove it if your old pods had
+  # more
+  resources:
+    limits:
+      memory: 192Mi
+    requests:
+      cpu: 100m
+      memory: 128Mi
 replica:
+  # 4 pods before = 1 master and 3 replicas now
   replicaCount: 3
+  # Added: Bitnami's default limit since 2024. Raise or remove it if your old pods had
+  # more
+  resources:
+    limits:
+      memory: 192Mi
+    requests:
+      cpu: 100m
+      memory: 128Mi
   persistence:
-    # added, the default of bitnami/redis: a replica gets its data from the master's memory,
-    # and is ready sooner without a volume
+    # Added: the old chart gave replicas volumes. You may turn this off, because replicas
+    # copy from the master
     enabled: true
 auth:
   existingSecret: redis-password
-  # added, the default of bitnami/redis: the key of the password in the Secret
+  # Added: the key of the password in the Secret
   existingSecretPasswordKey: redis-password
 # pdb: {}
 # master.podLabels: bitnami/redis does not read it with Sentinel: all servers have the
 # values of replica
 # podLabels:
 #   release: "{{ .Release.Name }}"
-# LOST: extraDeploy: objects of your own, such as a NetworkPolicy, will NOT apply to the
-# new pods: it uses templates of bitnami/redis: write what they render
+# LOST: extraDeploy: your own objects, such as a NetworkPolicy: it uses templates of the
+# old chart. Write out the result
 # extraDeploy:
 #   - apiVersion: v1
 #     kind: ConfigMap
 #     metadata:
 #       name: '{{ include "common.names.fullname" . }}'
+# To do: add the key valkey.conf to this ConfigMap. The keys redis.conf, master.conf and
+# replica.conf are not read
 existingConfigmap: "{{ .Release.Name }}-configuration"
 image:
-  # added, the default of bitnami/redis: Redis, as before, because Valkey does not read
-  # what a newer Redis has written
+  # Added: Redis, as before. Valkey can't read the data of Redis 7.4 or later
   repository: library/redis
-  # added, the default of bitnami/redis: name the release of Redis that you run, or a
-  # newer one
+  # Added: set the version of Redis that you run, or a newer one
   tag: 8.10.0

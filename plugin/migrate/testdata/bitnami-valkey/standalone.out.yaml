@@ -4,6 +4,7 @@ master:
   # no volume: a cache
   persistence:
     enabled: false
+  # resourcesPreset is written out: this chart has no presets
   resources:
     limits:
       cpu: 750m
@@ -15,13 +16,13 @@ master:
     maxmemory 300mb
     maxmemory-policy allkeys-lru
     save ""
-    # appendonly no (not for the configuration: set persistenceMode instead)
+    # appendonly no (now persistenceMode)
   persistenceMode: none
 auth:
   password: p
 # auth.password: global.valkey.password wins over it
 # password: q
-# added, the default of bitnami/valkey: clients could not run these two commands
+# Added: FLUSHDB and FLUSHALL stay disabled, as before
 commonConfiguration: |
   rename-command FLUSHDB ""
   rename-command FLUSHALL ""

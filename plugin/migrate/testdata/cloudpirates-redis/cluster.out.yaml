@@ -1,25 +1,22 @@
 # Migrated from cloudpirates/redis
 architecture: cluster
 cluster:
+  # 6 pods before = 6 shards of 1 pods now
   shards: 6
-  # added, the default of cloudpirates/redis: no replicas; with 1, a replica takes over
-  # when a master is lost
+  # Added: no replicas; with 1, a replica takes over when a master is lost
   replicasPerShard: 0
-networkPolicy:
-  allowExternalEgress: true
+# networkPolicy.egressEnabled: it has no effect without networkPolicy.enabled
+# egressEnabled: false
 persistence:
   accessModes:
     - ReadWriteMany
 commonConfiguration: |
-  # bind * -::* (not for the configuration: the pod listens on all its addresses; networkPolicy says who may reach it)
+  # bind * -::* (the pod listens on all its addresses; networkPolicy says who may reach it)
   maxmemory 1gb
 image:
-  # added, the default of cloudpirates/redis: Redis, as before, because Valkey does not
-  # read what a newer Redis has written
+  # Added: Redis, as before. Valkey can't read the data of Redis 7.4 or later
   repository: library/redis
-  # added, the default of cloudpirates/redis: name the release of Redis that you run, or a
-  # newer one
+  # Added: set the version of Redis that you run, or a newer one
   tag: 8.10.0
-# added, the default of cloudpirates/redis: snapshots; aof loses a second of writes at
-# most
+# Added: snapshots, as before. With aof, a crash loses at most a second of writes
 persistenceMode: rdb

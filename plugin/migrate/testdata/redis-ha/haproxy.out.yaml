@@ -5,11 +5,12 @@ image:
   registry: registry.example.org
   tag: "8.0"
 replica:
+  # 5 pods before = 1 master and 4 replicas now
   replicaCount: 4
   service:
     ports:
-      # haproxy.readOnly.enabled: no counterpart: there is no HAProxy, the write endpoint of
-      # every pod takes its place; reads go to the Service of the replicas
+      # haproxy.readOnly.enabled: there is no HAProxy, the write endpoint of every pod takes
+      # its place; reads go to the Service of the replicas
       # enabled: true
       valkey: 6380
   resources: {limits: {memory: 2Gi}}
@@ -20,40 +21,39 @@ replica:
       topologyKey: topology.kubernetes.io/zone
       whenUnsatisfiable: ScheduleAnyway
   persistence:
-    # added, the default of dandydeveloper/redis-ha: a replica gets its data from the
-    # master's memory, and is ready sooner without a volume
+    # Added: the old chart gave replicas volumes. You may turn this off, because replicas
+    # copy from the master
     enabled: true
-    # added, the default of dandydeveloper/redis-ha: its volumes
+    # Added: the old default size was 10Gi
     size: 10Gi
 sentinel:
   replicaCount: 5
   downAfterMilliseconds: 8000
-  # sentinel.config.parallel-syncs: no counterpart: Sentinel takes no configuration of its
-  # own
+  # sentinel.config.parallel-syncs: Sentinel takes no configuration of its own
   # parallel-syncs: 2
   topologySpreadConstraints:
     - maxSkew: 2
       topologyKey: topology.kubernetes.io/zone
       whenUnsatisfiable: ScheduleAnyway
-  # added, the default of dandydeveloper/redis-ha: a Sentinel in each pod
+  # Added: the old chart had Sentinels. Turn this off if no client asks them
   enabled: true
-# LOST: affinity: pods will NOT be kept on different nodes or in different zones: it is
-# a template: write the mapping that it renders
+# LOST: affinity: pods on different nodes or in different zones: it is a template: write
+# the mapping that it renders
 # affinity: |
 #   podAntiAffinity: {}
 auth:
   enabled: true
   existingSecret: redis
-  # added, the default of dandydeveloper/redis-ha: the key of the password in the Secret
+  # Added: the key of the password in the Secret
   existingSecretPasswordKey: auth
 master:
-  # haproxy.enabled: no counterpart: there is no HAProxy, the write endpoint of every pod
-  # takes its place; reads go to the Service of the replicas
+  # haproxy.enabled: there is no HAProxy, the write endpoint of every pod takes its place;
+  # reads go to the Service of the replicas
   # enabled: true
   service:
     type: LoadBalancer
-    # master.service.loadBalancerIP: left out, because the old release has it while both
-    # run. Set it here once that is removed
+    # To do: master.service.loadBalancerIP: left out, because the old release uses it. Set
+    # it again when that is uninstalled
     # loadBalancerIP: 10.0.0.7
   resources: {limits: {memory: 2Gi}}
   pdb:
@@ -63,16 +63,16 @@ master:
       topologyKey: topology.kubernetes.io/zone
       whenUnsatisfiable: ScheduleAnyway
   persistence:
-    # added, the default of dandydeveloper/redis-ha: its volumes
+    # Added: the old default size was 10Gi
     size: 10Gi
 # written by hand
 commonConfiguration: |
   maxmemory 1gb
-  # min-replicas-to-write 2 (not for the configuration: set minReplicasToWrite instead)
+  # min-replicas-to-write 2 (set minReplicasToWrite instead)
   save 900 1
   save 300 10
   rename-command FLUSHALL ""
-  # added, the default of dandydeveloper/redis-ha: what is evicted when memory is full
+  # Added: what is evicted when memory is full
   maxmemory-policy volatile-lru
 minReplicasToWrite: 2
 persistenceMode: rdb

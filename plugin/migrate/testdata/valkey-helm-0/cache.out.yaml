@@ -2,16 +2,14 @@
 commonConfiguration: |
   maxmemory 100mb
   maxmemory-policy allkeys-lru
-# added, the default of valkey-io/valkey-helm before 1.0: no replicas
+# Added: one server, as before
 architecture: standalone
 auth:
-  # added, the default of valkey-io/valkey-helm before 1.0: no password, for anybody who
-  # reaches the port
+  # Added: no password, as before
   enabled: false
-# added, the default of valkey-io/valkey-helm before 1.0: snapshots by the server's own
-# times; aof loses a second of writes at most
+# Added: snapshots by the server's own times; aof loses a second of writes at most
 persistenceMode: rdb
 master:
   persistence:
-    # added, the default of valkey-io/valkey-helm before 1.0: no volume
+    # Added: no volume, as before
     enabled: false

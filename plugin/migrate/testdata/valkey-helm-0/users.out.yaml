@@ -14,8 +14,8 @@ replica:
     replicaCount: 2
     persistence:
         size: 5Gi
-        # added, the default of valkey-io/valkey-helm before 1.0: a replica gets its data from
-        # the master's memory, and is ready sooner without a volume
+        # Added: the old chart gave replicas volumes. You may turn this off, because replicas
+        # copy from the master
         enabled: true
     resources:
         requests:
@@ -35,6 +35,7 @@ timeouts:
     replicaLag: 10s
 master:
     persistence:
+        # it was for the master's volume, too
         size: 5Gi
     resources:
         requests:
@@ -54,15 +55,13 @@ master:
 # enabled: true # for the time without replicas
 # dataStorage.requestedSize: it has no effect with replica.enabled
 # requestedSize: 9Gi
-# after the list
-# LOST: networkPolicy: connections will NOT be restricted to the sources that were
-# allowed: what the policy allows is said by allowExternal, extraIngress and extraEgress
-# networkPolicy:
-#   ingress:
-#     - from: []
 image:
     pullSecrets:
       - mirror
-# added, the default of valkey-io/valkey-helm before 1.0: snapshots by the server's own
-# times; aof loses a second of writes at most
+# after the list
+networkPolicy:
+    extraIngress:
+      - from: []
+    allowExternal: false
+# Added: snapshots by the server's own times; aof loses a second of writes at most
 persistenceMode: rdb

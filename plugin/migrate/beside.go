@@ -1,0 +1,176 @@
+package migrate
+
+import (
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/helm-valkey/helm-valkey/plugin/values"
+)
+
+// places are where a result has settings for pods: for all of them, or for those of a role.
+var places = []string{"", "master.", "replica.", "cluster.", "sentinel."}
+
+// address matches the annotations with which a Service claims a host name, an IP address or a load balancer.
+var address = regexp.MustCompile(`(?i)[/.-](hostname|ips|ip|ipv[46]|ip-addresses|loadbalancerips|eip-allocations|ipv[46]-addresses|load-balancer-name|pip-name|dns-label-name)$`)
+
+// exclusive returns the values that only one release can have. The old one has them until it is removed.
+func exclusive(o options) (found []misfit) {
+	taken := func(path string) {
+		found = append(found, misfit{path: path, kind: ToDo, why: "left out, because the old release uses it. Set it again when that is uninstalled"})
+	}
+	for _, place := range places {
+		if claim := place + "persistence.existingClaim"; o.has(claim) {
+			f := misfit{path: claim, kind: Lost, why: "the data on this volume, unless you copy it: the old server still writes there, so the new release gets its own volume"}
+			if !o.on(place+"persistence.enabled", true) {
+				f.kind, f.why = Differs, "left out, because persistence is off"
+			}
+			found = append(found, f)
+		}
+		if selector := place + "persistence.selector"; o.has(selector) {
+			found = append(found, misfit{path: selector, kind: ToDo, stays: true, why: "create more volumes with these labels: the old release keeps its own"})
+		}
+		if slices.ContainsFunc(o.items(place+"extraVolumes"), func(v map[string]any) bool { return v["persistentVolumeClaim"] != nil }) {
+			found = append(found, misfit{path: place + "extraVolumes", kind: ToDo, stays: true, why: "both releases mount this claim. Name another one, unless it can be shared"})
+		}
+		for _, key := range []string{"clusterIP", "loadBalancerIP", "nodePorts.valkey", "nodePorts.sentinel"} {
+			if path := place + "service." + key; o.has(path) && !o.is(path, "None") {
+				taken(path)
+			}
+		}
+		annotations, _ := o.at(place + "service.annotations").(map[string]any)
+		for _, key := range slices.Sorted(maps.Keys(annotations)) {
+			if address.MatchString(key) {
+				taken(place + "service.annotations." + dotted([]string{key}))
+			}
+		}
+		if account := place + "serviceAccount"; o.has(account+".name") && o.on(account+".create", o.on("serviceAccount.create", true)) {
+			taken(account + ".name")
+		}
+	}
+	return found
+}
+
+// leftovers returns the values that refer to volumes, files or ports of the old chart's pods.
+func (old oldRelease) leftovers(o options) (found []misfit) {
+	for _, place := range places {
+		volumes := []string{dataVolume}
+		for _, v := range o.items(place + "extraVolumes") {
+			volumes = append(volumes, values.Text(v["name"]))
+		}
+		for _, key := range []string{"extraVolumeMounts", "initContainers", "sidecars"} {
+			found = append(found, old.mounts(place+key, o.items(place+key), volumes)...)
+		}
+		if file := old.ownFile(o, place, fmt.Sprint(o.at(place+"lifecycleHooks"))); file != "" {
+			found = append(found, misfit{path: place + "lifecycleHooks", kind: ToDo, why: "left out, because only the old pods have " + file})
+		}
+	}
+	for key, place := range map[string]string{"commonConfiguration": "master.", "master.configuration": "master.", "replica.configuration": "replica."} {
+		found = append(found, old.files(o, place, key)...)
+	}
+	slices.SortStableFunc(found, func(a, b misfit) int { return strings.Compare(a.path, b.path) })
+	return append(found, writePort(o)...)
+}
+
+// dataVolume is the name of the data volume in this chart's pods.
+const dataVolume = "data"
+
+// mounts checks a list of mounts, or of containers with mounts. Those of the old data volume get its new name.
+// An item that needs another volume of the old chart is left out: Kubernetes would refuse the pod.
+func (old oldRelease) mounts(path string, items []map[string]any, volumes []string) []misfit {
+	var kept []any
+	var missing []string
+	data := false
+	for _, item := range items {
+		item, _ = cloned(item).(map[string]any)
+		mounts, before := options(item).items("volumeMounts"), len(missing)
+		if item["mountPath"] != nil {
+			mounts = []map[string]any{item}
+		}
+		for _, mount := range mounts {
+			switch name := values.Text(mount["name"]); {
+			case name == old.Volume && !slices.Contains(volumes[1:], name):
+				mount["name"], data = dataVolume, true
+			case !slices.Contains(volumes, name):
+				missing = append(missing, name)
+			}
+		}
+		if len(missing) == before {
+			kept = append(kept, item)
+		}
+	}
+	f := misfit{path: path, kind: ToDo, why: "check the paths: the data is now in the folder valkey of the volume data"}
+	if kept != nil {
+		f.value = kept
+	}
+	switch {
+	case missing != nil:
+		f.kind, f.why = Lost, "what mounts "+strings.Join(missing, ", ")+": only the old pods have that volume. Add it to extraVolumes"
+	case !data:
+		return nil
+	}
+	return []misfit{f}
+}
+
+var absolutePath = regexp.MustCompile(`(?:^|[\s"'=\[])(/[\w./-]+)`)
+
+// ownFile returns a file in a text that only the old chart's pods have; "" if there is none.
+func (old oldRelease) ownFile(o options, place, text string) string {
+	var mounted []string
+	for _, mount := range slices.Concat(o.items(place+"extraVolumeMounts"), o.items("extraVolumeMounts")) {
+		mounted = append(mounted, values.Text(mount["mountPath"]))
+	}
+	for _, m := range absolutePath.FindAllStringSubmatch(text, -1) {
+		has := func(folder string) bool { return strings.HasPrefix(m[1]+"/", strings.TrimSuffix(folder, "/")+"/") }
+		if slices.ContainsFunc(old.Folders, has) && !slices.ContainsFunc(mounted, has) {
+			return m[1]
+		}
+	}
+	return ""
+}
+
+// files comments out the directives that name a file of the old chart's pods: the server would not start.
+func (old oldRelease) files(o options, place, path string) []misfit {
+	text, _ := o.at(path).(string)
+	f, kept := misfit{path: path, kind: Differs}, ""
+	for line := range strings.Lines(text) {
+		if file := old.ownFile(o, place, line); file != "" && !strings.HasPrefix(strings.TrimSpace(line), "#") {
+			switch {
+			case strings.Contains(strings.ToLower(line), "loadmodule"):
+				f.kind, f.why = Lost, "your modules: only the old image has "+file+". The official image of Redis 8 has its modules in /usr/local/lib/redis/modules"
+			case f.why == "":
+				f.why = "only the old pods have " + file
+			}
+			line = "# " + line
+		}
+		kept += line
+	}
+	if f.value = kept; kept == text {
+		return nil
+	}
+	return []misfit{f}
+}
+
+// writePort opens the write endpoint to the clients that a rule of the NetworkPolicy let through to the old server.
+func writePort(o options) []misfit {
+	const path = "networkPolicy.extraIngress"
+	server, proxy := o.count("containerPorts.valkey", 6379), o.count("containerPorts.proxy", 6380)
+	rules, _ := cloned(o.at(path)).([]any)
+	changed := false
+	for _, rule := range mappings(rules) {
+		ports := options(rule).items("ports")
+		for _, p := range ports {
+			if port := values.Text(p["port"]); port == fmt.Sprint(server) || port == "redis" || port == "tcp" {
+				p["port"] = server
+				rule["ports"], changed = append(rule["ports"].([]any), map[string]any{"port": proxy, "protocol": "TCP"}), true
+				break
+			}
+		}
+	}
+	if !changed {
+		return nil
+	}
+	return []misfit{{path: path, kind: Differs, value: rules, why: fmt.Sprintf("clients write through port %d of the pods, so these rules open it too", proxy)}}
+}
