@@ -19,7 +19,7 @@ func (a *Agent) watchExternal(ctx context.Context) {
 		return
 	}
 	ctx, a.cancelSurveys = context.WithCancel(ctx)
-	go migrate.At(a.settings).Watch(ctx, func(s migrate.Survey) { a.report(s) })
+	go migrate.At(a.settings, a.settings.Shard).Watch(ctx, func(s migrate.Survey) { a.report(s) })
 }
 
 func (w workers) StopSurveys() {
@@ -44,6 +44,7 @@ func (a *Agent) promote(o migrate.Order) migrate.Status {
 	status := migrate.Status{Pod: a.settings.PodName, Leader: s.Leader, Source: s.Source, Copies: s.Copies}
 	if s.Copies {
 		status.Source, status.Lag = cmp.Or(s.Source, a.settings.External.Address), s.Lag()
+		status.Gone = s.Survey.Err != nil || !s.Observed.Linked()
 	}
 	if err != nil {
 		status.Error = err.Error()
@@ -61,16 +62,15 @@ func (a *Agent) cutOver(o migrate.Order) error {
 	defer a.promoting.Unlock()
 	s := a.settings
 	c := migrate.Cutover{
-		Login:   a.server.Login(),
-		Release: a.release, Persistence: s.Data.Persistence, Replicas: !s.Standalone(), Log: a.log,
-		Room: a.snapshot().Room, Spoiled: a.snapshot().Observed.Spoiled, Writable: a.checkDisk, Commit: a.commit,
+		Login: a.server.Login(), Persistence: s.Data.Persistence, Replicas: !s.Standalone(), Log: a.log,
+		Target: a.snapshot().Target, WrongCopy: a.snapshot().Observed.WrongCopy, Writable: a.checkDisk, Commit: a.commit,
 	}
 	if s.External.Address != "" {
-		c.Source = migrate.At(a.settings)
+		c.Source = migrate.At(s, s.Shard)
 	}
 	began := time.Now()
 	err := c.Run(context.Background(), o)
-	a.log.Info("the cutover has ended", "took", time.Since(began).String(), "error", err)
+	a.log.Info("the cutover has ended", "dryRun", o.DryRun, "took", time.Since(began).String(), "error", err)
 	return err
 }
 

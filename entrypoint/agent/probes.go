@@ -67,13 +67,13 @@ func (a *Agent) ready(s *controller.Snapshot) error {
 		return nil
 	case s.Leaving:
 		return errors.New("leaving: clients use the master's pod, which is leaving too")
-	case observed.Damaged, observed.Spoiled && s.Copies:
+	case observed.Damaged, observed.WrongCopy && s.Copies:
 		return errors.New(s.Reason)
 	case observed.Process == 0 || observed.Info == nil:
 		return errors.New("the server has not started yet")
 	case observed.Loading():
 		return errors.New("loading")
-	case a.settings.Sharded() && !observed.Joined && !s.AwaitsFirstShard:
+	case a.settings.Sharded() && !observed.Joined && !s.OthersSeed:
 		return errors.New("the server has not joined the others yet")
 	case clock.Now()-observed.Answered > freshFor:
 		return fmt.Errorf("the server last answered %s ago", (clock.Now() - observed.Answered).Round(time.Second))

@@ -3,6 +3,7 @@
 package agent
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"sync"
@@ -41,18 +42,19 @@ const shardsEvery = 5 * time.Second
 func (s *shards) run(stopping, ending context.Context, a *Agent) {
 	s.pollers, s.opening = map[string]*shardPoller{}, make(chan struct{}, maxOpening)
 	for stopping.Err() == nil {
-		if all, err := peer.Shards(a.settings.Peers.File); err != nil {
+		all, err := peer.Shards(a.settings.Peers.File)
+		growth, _, growthErr := peer.ReadGrowth(a.settings.Peers.File)
+		if err = cmp.Or(err, growthErr); err != nil {
 			a.log.Warn("can't read the list of shards", "error", err)
 		} else {
-			s.update(ending, a, all)
+			s.update(ending, a, all, growth)
 			a.report(controller.Layout(all))
 		}
 		_ = clock.Sleep(stopping, shardsEvery)
 	}
 }
 
-func (s *shards) update(ending context.Context, a *Agent, all []peer.Shard) {
-	growth, _, _ := peer.ReadGrowth(a.settings.Peers.File)
+func (s *shards) update(ending context.Context, a *Agent, all []peer.Shard, growth peer.Growth) {
 	for i, shard := range all {
 		own := func(host string) bool { return peer.PodOf(host) == a.settings.PodName }
 		wanted := slices.ContainsFunc(peer.WitnessesOf(shard.Name, all), own)

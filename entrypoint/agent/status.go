@@ -137,7 +137,7 @@ func (a *Agent) Status() Status {
 	case !s.Copies:
 		status.Origin = s.Source
 	case s.State == mastership.StateFollowing:
-		status.External = &External{Address: s.Source, LinkUp: observed.Linked(), Lag: s.Lag(), Problem: s.Survey.Problem(a.release)}
+		status.External = &External{Address: s.Source, LinkUp: observed.Linked(), Lag: s.Lag(), Problem: s.Survey.Problem(s.Target)}
 	default:
 		status.External = &External{Address: cmp.Or(s.Source, a.settings.External.Address)}
 	}

@@ -18,10 +18,12 @@ func FirstNodes(pod string) string {
 }
 
 // Mark returns the first digits of the ids that servers of a pod have.
-func Mark(pod string) string {
-	shard := Shard(pod)
+func Mark(pod string) string { return fmt.Sprintf("%04x", Number(Shard(pod))) }
+
+// Number returns the number of a shard: 1 for "a-shard-1".
+func Number(shard string) int {
 	number, _ := strconv.Atoi(shard[strings.LastIndexByte(shard, '-')+1:])
-	return fmt.Sprintf("%04x", number)
+	return number
 }
 
 // shardOf returns the shard of a server with this id, in the release of a pod.

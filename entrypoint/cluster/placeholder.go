@@ -4,11 +4,13 @@ import (
 	"fmt"
 	"net"
 	"strings"
+
+	"github.com/helm-valkey/helm-valkey/entrypoint/cluster/slot"
 )
 
 // A server in cluster mode refuses REPLICAOF. But it replicates from whatever its nodes.conf names as its master, even from a
-// server without cluster mode. Such an entry is a placeholder: it has all slots, and no bus. When the replica takes over, it is a
-// shard with all slots, and moves them to the other shards as usual.
+// server without cluster mode. Such an entry is a placeholder: it has slots, and no bus. When the replica takes over, it is a
+// shard with these slots, and moves them to the other shards as usual.
 
 // noBus is the bus port of a placeholder. Nothing listens there.
 const noBus = 1
@@ -17,6 +19,7 @@ const noBus = 1
 type Placeholder struct {
 	Address string // "ip:port"
 	ID      string // that it will have in the cluster; if it never joins, ExternalID or OldPodID
+	Slots   slot.Set
 }
 
 // Nodes returns the nodes.conf of a pod's server with this id that replicates from the placeholder. Releases since 7.2 need
@@ -29,14 +32,14 @@ func (p Placeholder) Nodes(pod, id string, since72 bool) string {
 		own = ",,shard-id=" + Mark(pod) + strings.Repeat("0", 36)
 		its = own + ",tls-port=" + port
 	}
-	return fmt.Sprintf("%s %s:%s@%d%s master - 0 0 0 connected 0-16383\n%s :0@0%s myself,slave %[1]s 0 0 0 connected\nvars currentEpoch 0 lastVoteEpoch 0\n",
-		p.ID, ip, port, noBus, its, id, own)
+	return fmt.Sprintf("%s %s:%s@%d%s master - 0 0 0 connected %s\n%s :0@0%s myself,slave %[1]s 0 0 0 connected\nvars currentEpoch 0 lastVoteEpoch 0\n",
+		p.ID, ip, port, noBus, its, p.Slots, id, own)
 }
 
 // ExternalID returns the id of the external master in a pod's server.
 func ExternalID(pod string) string { return Mark(pod) + strings.Repeat("f", 36) }
 
-// OldPodID returns the id that a master from before the release had shards has in a pod's server.
+// OldPodID returns the id of the old master in a pod's server, while the release grows into shards.
 func OldPodID(pod string) string { return Mark(pod) + strings.Repeat("e", 36) }
 
 // FollowsPlaceholder reports whether the server is a replica of a placeholder.

@@ -30,6 +30,7 @@ type View struct {
 type Member struct {
 	ID        string
 	IP        string
+	Port      int // for clients
 	Bus       int
 	Self      bool
 	Handshake bool // not known yet: its id is temporary
@@ -53,7 +54,7 @@ func ParseView(nodes string) (View, error) {
 		}
 		member := Member{ID: fields[0], Connected: fields[7] == "connected"}
 		var err error
-		if member.IP, member.Bus, err = parseAddress(fields[1]); err != nil {
+		if member.IP, member.Port, member.Bus, err = parseAddress(fields[1]); err != nil {
 			return View{}, err
 		}
 		for flag := range strings.SplitSeq(fields[2], ",") {
@@ -92,13 +93,15 @@ func ParseView(nodes string) (View, error) {
 
 // parseAddress reads "10.0.0.1:6379@16379,pod-0.example". A server that doesn't know its own
 // address leaves out the IP.
-func parseAddress(field string) (ip string, bus int, err error) {
+func parseAddress(field string) (ip string, port, bus int, err error) {
 	address, _, _ := strings.Cut(field, ",")
-	address, port, _ := strings.Cut(address, "@")
-	if bus, err = strconv.Atoi(port); err != nil {
-		return "", 0, fmt.Errorf("CLUSTER NODES has an address without a bus port: %q", field)
+	address, busPort, _ := strings.Cut(address, "@")
+	if bus, err = strconv.Atoi(busPort); err != nil {
+		return "", 0, 0, fmt.Errorf("CLUSTER NODES has an address without a bus port: %q", field)
 	}
-	return address[:max(0, strings.LastIndexByte(address, ':'))], bus, nil
+	colon := strings.LastIndexByte(address, ':')
+	port, _ = strconv.Atoi(address[colon+1:])
+	return address[:max(0, colon)], port, bus, nil
 }
 
 // parseMove reads "[5->-id]" (migrating) or "[5-<-id]" (importing).

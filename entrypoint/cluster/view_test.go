@@ -17,10 +17,10 @@ func TestParseView(t *testing.T) {
 		"dd 10.0.0.4:6379@16379 handshake - 0 0 0 disconnected\n")
 	require.NoError(t, err)
 	require.Equal(t, []Member{
-		{ID: "aa", IP: "10.0.0.1", Bus: 16379, Self: true, Connected: true, Slots: slots(t, "0-5459 5461")},
-		{ID: "bb", IP: "fd00::2", Bus: 16379, Connected: true, Failed: true, Replica: true, Follows: "aa"},
+		{ID: "aa", IP: "10.0.0.1", Port: 6379, Bus: 16379, Self: true, Connected: true, Slots: slots(t, "0-5459 5461")},
+		{ID: "bb", IP: "fd00::2", Port: 6379, Bus: 16379, Connected: true, Failed: true, Replica: true, Follows: "aa"},
 		{ID: "cc", Failed: true, Slots: slots(t, "7000")},
-		{ID: "dd", IP: "10.0.0.4", Bus: 16379, Handshake: true},
+		{ID: "dd", IP: "10.0.0.4", Port: 6379, Bus: 16379, Handshake: true},
 	}, view.Members)
 	require.Equal(t, map[int]string{5459: "bb"}, view.Migrating)
 	require.Equal(t, map[int]string{7000: "cc"}, view.Importing)

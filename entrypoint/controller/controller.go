@@ -303,7 +303,7 @@ func (c *Controller) machineStatus(l Observed) *mastership.Server {
 		return s
 	}
 	s.Master, s.LinkUp, s.Syncing = l.Master(), l.Linked(), l.Syncing() || l.SyncDropped
-	s.Barred = c.awaitsOldPods() || c.unfit() != "" || c.awaitsExternal() && !c.Settings.IsHome()
+	s.Barred = c.awaitsOldPods() || c.copyProblem() != "" || c.awaitsExternal() && !c.Settings.IsHome()
 	s.Resynced, s.Flushed = l.Resynced, l.Flushed
 	s.History, s.Offset = l.Position()
 	if before := l.Forks(); len(before) > 0 {
@@ -398,7 +398,7 @@ func (c *Controller) setDesired(want mastership.Want) {
 		ready := master.Role == RoleMaster || master.Linked && copies(c.machine.Record().Members)
 		d.MasterAddress, d.MasterNode, d.MasterReady, d.MasterPosition = c.serverAddress(&master.Peer), master.node(), ready, master.Position
 		if c.isOld(d.Source) {
-			d.MasterNode, d.MasterReady = cluster.OldPodID(c.Settings.PodName), ready && master.Size != nil // see unfit
+			d.MasterNode, d.MasterReady = cluster.OldPodID(c.Settings.PodName), ready && master.Size != nil // see copyProblem
 		}
 	}
 	if d.Role == mastership.External {
@@ -407,7 +407,9 @@ func (c *Controller) setDesired(want mastership.Want) {
 	d.OthersHoldData, d.Plaintext = c.othersHoldData(), c.needsPlaintext()
 	d.CanBeCopied = c.diskFailed() && c.anyPeerAnswers()
 	d.ClusterMaster, d.InOtherShard = c.clusterMaster()
-	d.Isolated = c.isolated()
+	if d.Seeding = c.seeding(); d.Seeding {
+		d.SeededSlots = c.seededSlots()
+	}
 	if c.Settings.HasSentinels() {
 		d.Pods = c.registry.names()
 	}
@@ -422,7 +424,7 @@ func (c *Controller) setDesired(want mastership.Want) {
 
 func (c *Controller) othersHoldData() bool {
 	for pod := range maps.Values(c.registry.pods) {
-		if pod.Position.HasData && c.now-pod.lastHeard < 2*mastership.LeaseTime {
+		if pod.Position.HasData && pod.recent(c.now) {
 			return true
 		}
 	}
@@ -430,7 +432,7 @@ func (c *Controller) othersHoldData() bool {
 }
 
 func (c *Controller) anyPeerAnswers() bool {
-	return slices.ContainsFunc(c.registry.others(), func(pod string) bool { return c.now-c.registry.pods[pod].lastHeard < 2*mastership.LeaseTime })
+	return slices.ContainsFunc(c.registry.others(), func(pod string) bool { return c.registry.pods[pod].recent(c.now) })
 }
 
 // freeze sends SIGSTOP or SIGCONT to the server process. This works even if the server does not answer.

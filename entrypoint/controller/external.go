@@ -5,7 +5,6 @@ package controller
 import (
 	"cmp"
 	"fmt"
-	"net"
 	"slices"
 	"time"
 
@@ -20,7 +19,6 @@ import (
 // external is what a pod knows about the external master that it follows.
 type external struct {
 	address       string         // "" in all other pods
-	resolved      string         // "ip:port" at which it last answered
 	memoryLimit   int64          // of this container; 0: there is none
 	follows       bool           // the release may follow it
 	obstacle      string         // why it may not
@@ -34,18 +32,33 @@ func externalMaster(s settings.Settings, m mastership.Members) string {
 	if m.Own || !s.IsHome() {
 		return ""
 	}
-	return cmp.Or(s.External.Address, m.Source)
+	return cmp.Or(s.External.Address, migrate.ParseOrigin(m.Source).Address)
 }
 
 // copies reports whether a release follows an external master, according to a pod's record.
 func copies(m mastership.Members) bool { return m.Source != "" && !m.Own }
 
 func (c *Controller) surveyed(s migrate.Survey) {
-	if c.external.survey = s; s.Err == nil {
-		_, port, _ := net.SplitHostPort(c.external.address)
-		c.external.resolved = net.JoinHostPort(s.State.IP, port)
-	}
+	c.external.survey = s
 	c.step(mastership.Tick{})
+}
+
+// origin returns what this pod copies, or is to copy. A shard keeps the slots that it began with.
+func (c *Controller) origin() migrate.Origin {
+	e := &c.external
+	switch recorded := migrate.ParseOrigin(c.machine.Record().Members.Source); {
+	case recorded.Address == e.address:
+		return recorded
+	case c.Settings.External.Shards > 1:
+		return migrate.Origin{Address: e.address, Slots: e.survey.State.Slots}
+	default:
+		return migrate.Origin{Address: e.address, Slots: slot.All()}
+	}
+}
+
+// copyTarget describes this pod's server as the target of the copy.
+func (c *Controller) copyTarget() migrate.Target {
+	return migrate.Target{Release: c.Release, Room: c.room(), Slots: c.origin().Slots}
 }
 
 // followExternal makes the release follow its external master as soon as no data is lost by that, and ends the surveys
@@ -59,9 +72,9 @@ func (c *Controller) followExternal() {
 		*e = external{}
 	case !e.follows && c.observed.State == mastership.Up:
 		if e.obstacle = c.externalObstacle(); e.obstacle == "" {
-			c.Log.Info("following an external master", "address", e.address)
+			c.Log.Info("following an external master", "address", c.origin())
 			e.follows = true
-			c.step(mastership.Order{Follow: e.address})
+			c.step(mastership.Order{Follow: c.origin().String()})
 		}
 	}
 }
@@ -71,44 +84,54 @@ func (c *Controller) externalObstacle() string {
 	if !c.Settings.Standalone() && len(c.registry.survey.Hosts) == 0 {
 		return "looking for the other pods"
 	}
-	e := &c.external
-	in := migrate.Admission{Source: e.address, Copied: c.machine.Record().Members.Source, HasData: c.observed.hasData}
+	if c.origin().Slots == (slot.Set{}) {
+		return c.surveyObstacle() // it is not known yet which slots this shard gets
+	}
+	in := migrate.Admission{Source: c.origin().String(), Copied: c.machine.Record().Members.Source, HasData: c.observed.hasData}
 	for _, name := range c.registry.others() {
 		p := c.registry.pods[name]
 		in.Peers = append(in.Peers, migrate.Peer{
 			Name: name, Absent: p.absent && !c.hasVolume(name), Copied: p.Copied, HasData: p.Position.HasData,
-			Answers: p.lastHeard > 0 && c.now-p.lastHeard < 2*mastership.LeaseTime && !p.Loading,
+			Answers: p.recent(c.now) && !p.Loading,
 		})
 	}
 	obstacle := in.Obstacle()
 	if obstacle == "" && in.Copied != in.Source {
 		obstacle = c.shardsObstacle()
 	}
-	switch {
-	case obstacle != "", c.Settings.External.Address == "":
-	case e.survey.At == 0:
-		return "asking " + e.address
-	case e.survey.Err == nil:
-		// Each attempt would cost the external master a snapshot.
-		if problem := cmp.Or(e.survey.State.Problem(c.Release), e.survey.State.Misfit(c.room())); problem != "" {
-			return e.address + " can't be followed: " + problem
-		}
+	if obstacle == "" && c.Settings.External.Address != "" && c.external.survey.Err == nil {
+		return c.surveyObstacle() // each attempt would cost the external master a snapshot
 	}
 	return obstacle
 }
 
-// shardsObstacle returns why the first shard may not follow the external master for the sake of the other shards. It will take
-// all slots, so these must have none. They have some if the first shard has lost its volumes after the promotion.
+func (c *Controller) surveyObstacle() string {
+	e := &c.external
+	if e.survey.At == 0 {
+		return "asking " + e.address
+	}
+	if problem := e.survey.Problem(c.copyTarget()); problem != "" {
+		return e.address + " can't be followed: " + problem
+	}
+	return ""
+}
+
+// shardsObstacle returns why this shard may not follow the external master for the sake of the other shards. It will take the slots
+// of that master, so no other shard may know an owner for them. They do if this shard has lost its volumes after the promotion.
 func (c *Controller) shardsObstacle() string {
 	if c.Settings.Sharded() && len(c.expectedPods) == 0 {
 		return "looking for the other shards"
 	}
+	slots := c.origin().Slots
+	overlaps := func(n cluster.Node) bool {
+		return n.Slots.Or(n.Owned).Or(n.Lost[c.Settings.Shard]).And(slots) != slot.Set{}
+	}
 	for _, shard := range cluster.Shards(c.expectedPods) {
 		switch other := c.otherShards[shard]; {
 		case shard == c.Settings.Shard:
-		case other == nil || len(other.report.Nodes) == 0:
+		case other == nil || len(other.report.Nodes) == 0 && !other.report.Seeding:
 			return shard + " does not answer, and may hold data"
-		case slices.ContainsFunc(other.report.Nodes, func(n cluster.Node) bool { return n.Slots.Or(n.Owned) != slot.Set{} }):
+		case slices.ContainsFunc(other.report.Nodes, overlaps):
 			return fmt.Sprintf("%s holds data of its own, which following %s would replace: take externalMaster out of the values", shard, c.external.address)
 		}
 	}
@@ -136,19 +159,28 @@ func (c *Controller) awaitsExternal() bool {
 	return !m.Own && cmp.Or(c.Settings.External.Address, m.Source) != ""
 }
 
-// isolated reports whether this pod's server must not meet the others of the cluster. That is so in the first shard until its
+// seeding reports whether this pod's server must not meet the others of the cluster. That is so until the shard's
 // master has replaced the external one, or the old pods. In a cluster, the replica of a replica would follow the external master itself.
-func (c *Controller) isolated() bool {
+func (c *Controller) seeding() bool {
 	if c.awaitsExternal() || c.grows() {
 		return true
 	}
 	return c.view.FollowsPlaceholder() && !slices.ContainsFunc(c.shardNodes(), func(n cluster.Node) bool { return n.Master })
 }
 
-// awaitsFirstShard reports whether the first shard is isolated. This one gets no slots until that ends.
-func (c *Controller) awaitsFirstShard() bool {
+// seededSlots returns the slots whose keys a seeding shard copies; none until this pod knows them.
+func (c *Controller) seededSlots() slot.Set {
+	source := c.machine.Record().Members.Source
+	if source == "" && c.Settings.External.Shards > 1 {
+		return slot.Set{}
+	}
+	return migrate.ParseOrigin(source).Slots
+}
+
+// othersSeed reports whether another shard is seeding. No slots move until that ends.
+func (c *Controller) othersSeed() bool {
 	for _, other := range c.otherShards {
-		if other.report.Isolated {
+		if other.report.Seeding {
 			return true
 		}
 	}
@@ -161,11 +193,11 @@ func (c *Controller) awaitsFirstShard() bool {
 func (c *Controller) externalAddress() string {
 	e, observed := &c.external, c.observed.Status
 	address := e.address
-	if c.Settings.Sharded() {
-		address = e.resolved // the nodes of a cluster have no names
+	if c.Settings.Sharded() || e.survey.State.Cluster {
+		address = e.survey.State.Address // the nodes of a cluster have no names
 	}
 	switch {
-	case c.Settings.External.Address == "", !e.survey.Proven, e.survey.State.Misfit(c.room()) != "":
+	case c.Settings.External.Address == "", !e.survey.Proven, e.survey.State.Slots != c.origin().Slots, e.survey.State.Misfit(c.room()) != "":
 		return ""
 	case observed.Linked(), observed.Syncing(), !c.observed.hasData:
 		return address
@@ -201,18 +233,18 @@ func (c *Controller) explainExternal(s *mastership.Status) {
 	switch elsewhere := c.elsewhere(); {
 	case s.State == mastership.StateWaiting && elsewhere != "":
 		s.Reason = elsewhere
-	case !s.Copies && outside != "" && outside != s.Source && s.Leader != "" && s.Reason == "":
+	case !s.Copies && outside != "" && outside != migrate.ParseOrigin(s.Source).Address && s.Leader != "" && s.Reason == "":
 		s.Reason = outside + " is not followed: this release has data of its own, and accepts writes"
-	case s.Reason == "" && c.awaitsFirstShard():
-		s.Reason = "this shard gets its keys after the first shard has taken over"
+	case s.Reason == "" && !c.desired.Seeding && c.othersSeed():
+		s.Reason = "no slots move until all shards have taken over their data"
 	case s.State == mastership.StateWaiting && c.restore.reason != "":
 		s.Reason = c.restore.reason
 	case !s.Copies, e.address == "":
 	case !e.follows:
 		s.Reason = cmp.Or(e.obstacle, s.Reason)
 	case s.State != mastership.StateFollowing:
-	case o.Spoiled:
-		s.Reason = migrate.ErrSpoiled.Error()
+	case o.WrongCopy:
+		s.Reason = migrate.ErrWrongCopy.Error()
 	case outside == "":
 		s.Reason = fmt.Sprintf("this release was not promoted, and its values do not name %s any more, which it followed: set externalMaster again, or promote it without that server (helm valkey promote --source-is-gone)", e.address)
 	case o.Syncing():
@@ -223,7 +255,7 @@ func (c *Controller) explainExternal(s *mastership.Status) {
 		s.Reason = e.address + " holds nothing any more, and is not followed: promote this release without it (helm valkey promote --source-is-gone), or install another release to follow it all the same"
 	default:
 		s.Reason = "no link to " + e.address
-		if problem := cmp.Or(e.survey.Problem(c.Release), e.survey.State.Misfit(c.room())); problem != "" {
+		if problem := e.survey.Problem(c.copyTarget()); problem != "" {
 			s.Reason += ": " + problem
 		}
 	}

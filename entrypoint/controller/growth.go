@@ -14,7 +14,7 @@ import (
 )
 
 // A release grows from one master into shards in two upgrades. The first one adds the shards. The pods of the first shard become
-// members and replicas, like any new pod, but their servers are isolated. The second one removes the old pods. So the master hands
+// members and replicas, like any new pod, but their servers do not join the cluster yet. The second one removes the old pods. So the master hands
 // over to the first shard, as in any planned stop. When the last old pod has left, the first shard joins the others with all slots.
 
 // oldPodsGone is how long the first shard has no master before it asks for the old pods.
@@ -57,7 +57,7 @@ func (c *Controller) grows() bool {
 	// An old pod that was let go still has clients for a moment, and its write endpoint knows no shards.
 	answers := func(name string) bool {
 		e := c.registry.pods[name]
-		return e.Size != nil && c.now-e.lastHeard < 2*mastership.LeaseTime
+		return e.Size != nil && e.recent(c.now)
 	}
 	return c.growth.state == peer.Prepared || c.awaitsOldPods() || len(c.oldMembers()) > 0 || slices.ContainsFunc(c.registry.sorted, answers)
 }
@@ -115,17 +115,17 @@ func (c *Controller) handoverDelay() time.Duration {
 	return 0
 }
 
-// unfit returns why this pod can't have the data of the old master; "" if it can. It takes no part in elections then, so the master
+// copyProblem returns why this pod can't have the data of the old master; "" if it can. It takes no part in elections then, so the master
 // removes it from the members. Otherwise writes and elections would wait for it.
-func (c *Controller) unfit() string {
+func (c *Controller) copyProblem() string {
 	if !c.grows() {
 		return ""
 	}
-	if c.observed.Spoiled {
+	if c.observed.WrongCopy {
 		return "the copy is wrong, most likely because a client has selected a database that the shards don't have: the server's log names the command. Stop that client, " + beginAgain
 	}
 	for _, name := range c.registry.sorted {
-		if e := c.registry.pods[name]; e.Size != nil && e.Role == RoleMaster && c.now-e.lastHeard < 2*mastership.LeaseTime && c.status.Leader != c.Settings.PodName {
+		if e := c.registry.pods[name]; e.Size != nil && e.Role == RoleMaster && e.recent(c.now) && c.status.Leader != c.Settings.PodName {
 			if misfit := e.Size.Misfit(c.room()); misfit != "" {
 				return name + " can't be copied: " + misfit
 			}
@@ -138,11 +138,11 @@ const beginAgain = "set cluster.grow to false, delete the volumes of the shards,
 
 // explainGrowth adds to the status why the release can't grow, and reports whether that is so.
 func (c *Controller) explainGrowth(s *mastership.Status) (stuck bool) {
-	switch unfit := c.unfit(); {
+	switch problem := c.copyProblem(); {
 	case c.inFirstShard() && c.growth.joined && c.growth.state == peer.Prepared:
 		s.Reason = "the shards have data of their own, and don't copy the old pods. If the release has grown already, go to its revision with architecture cluster: helm rollback. If not, " + beginAgain
-	case unfit != "":
-		s.Reason = unfit
+	case problem != "":
+		s.Reason = problem
 	case c.grows() && c.growth.state == peer.Switched && (c.awaitsOldPods() || c.oldMaster()) && s.Leader == "" && c.now-c.election.noMasterSince > oldPodsGone:
 		s.Reason = "the old pods have not handed over, and their volume has the data. Set architecture to replication again"
 	default:

@@ -61,7 +61,7 @@ func (c *Controller) beginStop() {
 	if c.Endpoint != nil {
 		last -= LingerFor + ReconnectIn
 	}
-	if c.leaving.unused || c.observed.Damaged || c.waitsForData() || c.unfit() != "" {
+	if c.leaving.unused || c.observed.Damaged || c.waitsForData() || c.copyProblem() != "" {
 		last = 0
 	}
 	c.Log.Info("told to stop", "latest", max(last, 0).String())

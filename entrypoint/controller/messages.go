@@ -61,7 +61,7 @@ type Peer struct {
 	Passwords    settings.Validities `json:"passwords,omitempty"`
 	Backup       backup.Record       `json:"backup,omitzero"`
 	Restores     string              `json:"restores,omitempty"` // the backup that its shard is restored from
-	Size         *migrate.Size       `json:"size,omitempty"`     // of its data, if it is an old pod of a release that grows into shards
+	Size         *migrate.Size       `json:"size,omitempty"`     // of its data. Only the old pods of a growing release report it
 }
 
 // messages is the state of the exchange with other pods.
@@ -90,7 +90,7 @@ const maxUnsent = 256
 
 // sendMessages sends messages. Those that depend on a record wait until that is saved.
 func (c *Controller) sendMessages(messages []mastership.Message) {
-	if c.leaving.withdrawn() || len(messages) > 0 && c.unfit() != "" {
+	if c.leaving.withdrawn() || len(messages) > 0 && c.copyProblem() != "" {
 		return
 	}
 	for _, m := range messages {
@@ -152,7 +152,7 @@ func (c *Controller) receive(l Envelope) {
 	c.registry.update(l.Sender)
 	c.backups = c.backups.Join(l.Sender.Backup)
 	c.Settings.Password.Learn(l.Sender.Passwords)
-	if c.unfit() != "" {
+	if c.copyProblem() != "" {
 		return
 	}
 	for i := range l.Messages {

@@ -45,12 +45,16 @@ type ShardReport struct {
 	Left   time.Duration   `json:"left,omitempty"` // of its lease
 	Acks   int             `json:"acks,omitempty"` // how many replicas confirm a write
 	Nodes  []cluster.Node  `json:"nodes"`          // the shard's servers
-	// Isolated is true while the shard has all data, and has not joined the others. It reports no servers then.
-	Isolated bool `json:"isolated,omitempty"`
+	// Seeding is true until the shard has taken over the data of SeededSlots. It reports no servers then.
+	Seeding     bool     `json:"seeding,omitempty"`
+	SeededSlots slot.Set `json:"seededSlots,omitzero"`
 	// Restores is the backup that the shard is restored from, undecided, or "".
 	Restores string        `json:"restores,omitempty"`
 	Waited   time.Duration `json:"waited"` // how long the query waited for this answer
 }
+
+// slots returns the slots whose commands go to the shard.
+func (r *ShardReport) slots() slot.Set { return masterSlots(r.Nodes).Or(r.SeededSlots) }
 
 // ShardQuery asks for a ShardReport. The answer comes when the shard has another master than Term's, or after
 // MaxQueryWait.
@@ -96,8 +100,10 @@ func (c *Controller) answerQueries() {
 			continue
 		}
 		answer := latest
-		answer.Isolated, answer.Restores, answer.Waited = c.isolated(), c.restoredBackup(), now-q.at
-		if !answer.Isolated {
+		answer.Seeding, answer.Restores, answer.Waited = c.seeding(), c.restoredBackup(), now-q.at
+		if answer.Seeding {
+			answer.SeededSlots = c.seededSlots()
+		} else {
 			answer.Nodes = c.shardNodes()
 		}
 		q.Answer <- Envelope{Report: &answer}
@@ -151,7 +157,7 @@ func (c *Controller) serverNode() *cluster.Node {
 
 // formCluster runs the commands that make one cluster of all shards' servers.
 func (c *Controller) formCluster() {
-	if len(c.expectedPods) == 0 || c.observed.CommandsID != c.desired.CommandsID || c.isolated() {
+	if len(c.expectedPods) == 0 || c.observed.CommandsID != c.desired.CommandsID || c.seeding() {
 		return
 	}
 	if commands := cluster.Plan(c.Settings.PodName, c.expectedPods, c.nodes(), c.view); len(commands) > 0 {
@@ -207,14 +213,14 @@ func (c *Controller) updateShard(d ShardReported) {
 		n = &shardState{}
 		c.otherShards[d.Shard] = n
 	}
-	before, isolated := masterSlots(n.report.Nodes), n.report.Isolated
+	before := n.report.slots()
 	n.report, n.at = d.Report, d.At
 	if c.moving.move.LostTarget(n.report.Nodes) {
 		c.cancelMove()
 	}
 	c.trust(&n.report.Master)
 	c.setShardRoute(d.Shard, n)
-	if masterSlots(n.report.Nodes) != before || n.report.Isolated != isolated {
+	if n.report.slots() != before {
 		c.assignSlots()
 	}
 }
@@ -256,13 +262,11 @@ func (c *Controller) assignSlots() {
 		return
 	}
 	assigned := map[string]slot.Set{cluster.Shard(c.Settings.PodName): masterSlots(c.shardNodes())}
-	if c.isolated() {
-		assigned[c.Settings.Shard] = slot.All()
+	if c.seeding() {
+		assigned[c.Settings.Shard] = c.seededSlots()
 	}
 	for shard, n := range c.otherShards {
-		if assigned[shard] = masterSlots(n.report.Nodes); n.report.Isolated {
-			assigned[shard] = slot.All()
-		}
+		assigned[shard] = n.report.slots()
 	}
 	if c.routes.assigned != nil && maps.Equal(assigned, c.routes.assigned) {
 		return

@@ -40,6 +40,11 @@ type entry struct {
 	foreign    bool          // it has another key
 }
 
+// recent reports whether the pod's last report still counts.
+func (e *entry) recent(now time.Duration) bool {
+	return e.lastHeard > 0 && now-e.lastHeard < 2*mastership.LeaseTime
+}
+
 func newRegistry(self string) registry { return registry{self: self, pods: map[string]*entry{}} }
 
 // entry returns what is known of a pod, and adds the pod if it is new.

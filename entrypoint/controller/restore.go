@@ -117,7 +117,7 @@ func (r *restore) name() string {
 func (c *Controller) restoredBackup() string {
 	name := c.restore.name()
 	for _, p := range c.registry.pods {
-		if p.Restores != "" && (name == "" || name == undecided) && c.now-p.lastHeard < 2*mastership.LeaseTime {
+		if p.Restores != "" && (name == "" || name == undecided) && p.recent(c.now) {
 			name = p.Restores
 		}
 	}

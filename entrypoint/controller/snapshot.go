@@ -41,19 +41,21 @@ type Snapshot struct {
 	Counters      Counters
 	Behind        Behind
 	Survey        migrate.Survey // of the external master
-	Room          migrate.Room   // for its data
-	// AwaitsFirstShard is true while that has all data, and has not joined this shard.
-	AwaitsFirstShard bool
-	Stuck            bool           // the release can't grow into shards: Reason says why
-	Slots            *metrics.Slots // nil unless the release has shards
-	Serves           slot.Set
-	SlotsMoved       time.Duration // see cluster.View
-	Elsewhere        bool          // the pod waits because the release has its data elsewhere
-	Backups          backup.Record
+	Target        migrate.Target // of its data
+	OthersSeed    bool           // another shard has not taken over its data yet
+	Stuck         bool           // the release can't grow into shards: Reason says why
+	Slots         *metrics.Slots // nil unless the release has shards
+	Serves        slot.Set
+	SlotsMoved    time.Duration // see cluster.View
+	Elsewhere     bool          // the pod waits because the release has its data elsewhere
+	Backups       backup.Record
 }
 
 // Lag returns how many bytes the server is behind the external master.
 func (s *Snapshot) Lag() int64 {
+	if s.Survey.Err != nil {
+		return 0
+	}
 	return max(0, s.Survey.State.Offset-s.Observed.Info.Int("slave_repl_offset"))
 }
 
@@ -99,15 +101,15 @@ func (c *Controller) publish() {
 		Names: c.registry.names(), Counters: c.counters, Behind: c.behind, Backups: c.backups,
 		Survey: c.external.survey, Elsewhere: c.waitsForData(), Stuck: stuck,
 	}
+	if c.external.address != "" {
+		s.Target = c.copyTarget()
+	}
 	if c.Settings.Sharded() {
-		s.AwaitsFirstShard = c.awaitsFirstShard()
-		if status.Copies {
-			s.Room = c.room()
-		}
+		s.OthersSeed = c.othersSeed()
 		s.Serves, s.SlotsMoved = c.view.Self().Slots, c.view.Moved
 		s.Slots = &metrics.Slots{Served: s.Serves.Len(), Covered: c.node.Owned.Len(), Moving: c.moving.cancel != nil}
-		if s.AwaitsFirstShard || c.desired.Isolated {
-			s.Slots = nil // none is missing: the first shard will have all
+		if s.OthersSeed || c.desired.Seeding {
+			s.Slots = nil // none is missing: the seeding shards will have them
 		}
 	}
 	if master := c.registry.pods[status.Leader]; master != nil {
@@ -190,7 +192,7 @@ func (b *registry) status(name string) PeerStatus {
 	e := b.pods[name]
 	s := PeerStatus{Name: name, Address: e.Address, Answer: "unknown"}
 	switch {
-	case e.lastHeard > 0 && b.now-e.lastHeard < 2*mastership.LeaseTime:
+	case e.recent(b.now):
 		s.Answer = "ok"
 		s.Role, s.Term, s.Replid, s.Offset, s.HasData = e.Role, e.Term, e.Position.Replid, e.Position.Offset, e.Position.HasData
 	case e.absent:

@@ -3,7 +3,6 @@
 package migrate
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -13,7 +12,6 @@ import (
 	"time"
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/clock"
-	"github.com/helm-valkey/helm-valkey/entrypoint/engine"
 	"github.com/helm-valkey/helm-valkey/entrypoint/info"
 	"github.com/helm-valkey/helm-valkey/entrypoint/resp"
 	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
@@ -32,13 +30,12 @@ const (
 // Cutover makes this pod master in place of the external one. Before that, the external master stops acknowledging writes,
 // and this pod gets all writes that it has acknowledged.
 type Cutover struct {
-	Source      *Source        // nil if the values no longer name it
-	Login       resp.Options   // of this pod's server
-	Release     engine.Release // of this pod's server
-	Persistence string         // as in the settings
-	Replicas    bool           // the release has other pods
-	Room        Room
-	Spoiled     bool // an earlier process of this pod's server has found that its copy is wrong
+	Source      *Source      // nil if the values no longer name it
+	Login       resp.Options // of this pod's server
+	Target      Target
+	Persistence string // as in the settings
+	Replicas    bool   // the release has other pods
+	WrongCopy   bool   // an earlier process of this pod's server has found that its copy is wrong
 	Log         *slog.Logger
 	// Writable returns an error if the promotion can't be saved to disk.
 	Writable func(ctx context.Context) error
@@ -53,9 +50,9 @@ type Cutover struct {
 // ErrCommitted means that the release is promoted, or will be, in spite of a later error.
 var ErrCommitted = errors.New("the release is promoted once that is over, and does not follow again")
 
-// ErrSpoiled means that the first shard has failed to run a command of the external master.
-var ErrSpoiled = errors.New("the copy is wrong, most likely because a client of the old server has selected a database that the shards don't have: " +
-	"the server's log names the command. Stop that client, uninstall this release, delete its volumes, and install it again")
+// ErrWrongCopy means that a shard has failed to run a command of the external master.
+var ErrWrongCopy = errors.New("the copy is wrong, most likely because a client of the old server has selected a database that the shards don't have: " +
+	"the server's log names the command. Stop that client, " + installAgain)
 
 // Run runs the cutover. After an error other than ErrCommitted, the release still follows the external master, and that
 // accepts writes again.
@@ -69,33 +66,33 @@ func (c *Cutover) Run(ctx context.Context, o Order) error {
 	} else if o.Fence != FenceGone {
 		return errors.New("no value names the server that the data comes from: set externalMaster again, or promote with --source-is-gone")
 	}
-	if c.Spoiled && o.Fence != FenceGone {
-		return ErrSpoiled
+	if c.WrongCopy && o.Fence != FenceGone {
+		return ErrWrongCopy
 	}
 	if err := c.Writable(ctx); err != nil {
 		return err
 	}
-	switch o.Fence {
-	case FenceGone:
-		return c.withoutSource(ctx)
-	case FenceNone:
-		if _, err := c.awaitSync(ctx); err != nil {
+	if o.Fence == FenceGone {
+		if err := c.checkGone(ctx); err != nil || o.DryRun {
 			return err
 		}
+		return c.Commit(ctx, c.runID)
+	}
+	state, err := c.awaitSync(ctx)
+	switch {
+	case err != nil, o.DryRun:
+		return err
+	case o.Fence == FenceNone:
 		return c.takeOver(ctx, quietFor)
-	case FenceSource:
-		return c.withFence(ctx)
+	case o.Fence == FenceSource:
+		return c.withFence(ctx, state)
 	default:
 		return fmt.Errorf("unknown fence %q", o.Fence)
 	}
 }
 
 // withFence makes the external master refuse writes before the release takes over.
-func (c *Cutover) withFence(ctx context.Context) (err error) {
-	state, err := c.awaitSync(ctx)
-	if err != nil {
-		return err
-	}
+func (c *Cutover) withFence(ctx context.Context, state SourceStatus) (err error) {
 	ctx, cancel := context.WithTimeout(ctx, fenceTimeout)
 	defer cancel()
 	address := c.Source.Address()
@@ -151,6 +148,7 @@ func (c *Cutover) awaitSync(ctx context.Context) (SourceStatus, error) {
 		if err == nil {
 			return state, nil
 		}
+		c.Source.reset()
 		var late net.Error
 		if last == nil || !errors.As(err, &late) || !late.Timeout() {
 			// A timeout is often caused by the deadline. The error before it says more.
@@ -164,7 +162,7 @@ func (c *Cutover) awaitSync(ctx context.Context) (SourceStatus, error) {
 
 // checkSync returns an error if this pod's server can't replace the external master yet.
 func (c *Cutover) checkSync(ctx context.Context, outside SourceStatus) error {
-	if problem := cmp.Or(outside.Problem(c.Release), outside.Misfit(c.Room)); problem != "" {
+	if problem := outside.Problem(c.Target); problem != "" {
 		return errors.New(problem)
 	}
 	i, err := c.info(ctx)
@@ -215,12 +213,15 @@ func (c *Cutover) checkReplicas(i info.Info) error {
 func (c *Cutover) catchUp(ctx context.Context, quiet time.Duration) error {
 	before, err := c.Source.Status(ctx)
 	for err == nil {
+		if problem := before.Problem(c.Target); problem != "" {
+			return errors.New(problem) // a slot may have moved just before the fence
+		}
 		if err = c.awaitOffset(ctx, before); err != nil {
 			break
 		}
 		_ = clock.Sleep(ctx, quiet)
 		var now SourceStatus
-		if now, err = c.Source.Status(ctx); err == nil && now.Changes == before.Changes && now.Replid == before.Replid {
+		if now, err = c.Source.Status(ctx); err == nil && now.Changes == before.Changes && now.Replid == before.Replid && now.Problem(c.Target) == "" {
 			return nil
 		}
 		if quiet == 0 && err != nil && ctx.Err() == nil {
@@ -246,8 +247,8 @@ func (c *Cutover) awaitOffset(ctx context.Context, outside SourceStatus) error {
 			return errRestarted
 		case i["master_replid"] != outside.Replid:
 			return errors.New("the replication history there differs from that of the data here")
-		case c.Room != Room{} && i.Diverges():
-			return ErrSpoiled
+		case c.Target.Room != Room{} && i.Diverges():
+			return ErrWrongCopy
 		case i["role"] == "slave" && missing <= 0:
 			return nil
 		case ctx.Err() != nil:
@@ -284,8 +285,8 @@ func (c *Cutover) awaitReplicas(ctx context.Context) error {
 	return err
 }
 
-// withoutSource promotes the release with the data that it has, because the external master is lost.
-func (c *Cutover) withoutSource(ctx context.Context) error {
+// checkGone returns an error unless the external master is lost, and this pod's server has a copy of its data.
+func (c *Cutover) checkGone(ctx context.Context) error {
 	i, err := c.info(ctx)
 	if err != nil {
 		return err
@@ -303,7 +304,8 @@ func (c *Cutover) withoutSource(ctx context.Context) error {
 	case !i.HasData():
 		return errors.New("no data was copied from there: this release is empty")
 	}
-	return c.Commit(ctx, i["run_id"])
+	c.runID = i["run_id"]
+	return nil
 }
 
 func (c *Cutover) info(ctx context.Context) (info.Info, error) {

@@ -5,7 +5,8 @@ import "time"
 // Order is an operator's order to make this pod master in place of the external one.
 type Order struct {
 	Fence   Fence         `json:"fence,omitempty"`
-	Timeout time.Duration `json:"timeout"` // 0: only return the Status
+	Timeout time.Duration `json:"timeout"`          // 0: only return the Status
+	DryRun  bool          `json:"dryRun,omitempty"` // only wait until the cutover could begin
 }
 
 // Fence is how a cutover makes sure that the external master accepts no more writes.
@@ -29,6 +30,7 @@ type Status struct {
 	Leader string `json:"leader"`           // the master; while the release follows an external master, the pod that replicates from it
 	Source string `json:"source,omitempty"` // the external master that the data comes from
 	Copies bool   `json:"copies,omitempty"` // the release still follows it
+	Gone   bool   `json:"gone,omitempty"`   // it does not answer, or there is no link to it
 	Lag    int64  `json:"lag,omitempty"`    // in bytes
 	Error  string `json:"error,omitempty"`  // why the order was not carried out
 }

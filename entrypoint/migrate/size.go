@@ -25,8 +25,7 @@ func SizeOf(i info.Info) Size {
 	return s
 }
 
-// Room is what the first shard of a release can hold. It gets all data at first. The zero value is a
-// release without shards.
+// Room is what a shard can hold. The zero value is a release without shards.
 type Room struct {
 	Databases int
 	Memory    int64 // for keys; 0: there is no limit
@@ -41,7 +40,7 @@ func (s Size) Misfit(r Room) string {
 		}
 	}
 	if r.Memory > 0 && s.Memory > r.Memory {
-		return fmt.Sprintf("its keys need %d MiB of memory, and a shard has room for %d: raise the limit until the keys are spread, because the first shard gets all of them",
+		return fmt.Sprintf("its keys need %d MiB of memory, and a shard has room for %d: raise the limit until the keys are spread, because one shard gets all of them",
 			s.Memory>>20, r.Memory>>20)
 	}
 	return ""

@@ -1,5 +1,5 @@
 // Package migrate moves the data of an external master, a server outside the release, into the release. source.go sends
-// commands to the external master, survey.go polls it, admission.go decides whether the release may follow it, and
+// commands to the external master, origin.go finds it in a cluster, survey.go polls it, admission.go decides whether the release may follow it, and
 // cutover.go makes the release the new master.
 package migrate
 
@@ -7,11 +7,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net"
 	"strconv"
 	"time"
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/certs"
 	"github.com/helm-valkey/helm-valkey/entrypoint/clock"
+	"github.com/helm-valkey/helm-valkey/entrypoint/cluster"
 	"github.com/helm-valkey/helm-valkey/entrypoint/cluster/slot"
 	"github.com/helm-valkey/helm-valkey/entrypoint/engine"
 	"github.com/helm-valkey/helm-valkey/entrypoint/info"
@@ -22,13 +24,23 @@ import (
 const timeout = 2 * time.Second
 
 // Source is the external master.
-type Source struct{ connection }
+type Source struct {
+	connection
+	named string // the address in the values. In a cluster, any server may answer there
+	part  Part
+}
 
-// At returns the external master from the settings. Without a password there is no login.
-func At(s settings.Settings) *Source {
-	return &Source{connection{options: resp.Options{
-		Addr: s.External.Address, Username: s.External.Username, Password: s.External.Password, TLS: s.TLSTo(s.External.Address), Timeout: timeout,
-	}}}
+// At returns the external master that a shard follows. Without a password there is no login.
+func At(s settings.Settings, shard string) *Source {
+	e := s.External
+	options := resp.Options{Addr: e.Address, Username: e.Username, Password: e.Password, TLS: s.TLS.External, Timeout: timeout}
+	return &Source{connection{options: options}, e.Address, Part{min(cluster.Number(shard), e.Shards-1), e.Shards}}
+}
+
+// reset closes the connection. The next Status finds the master again.
+func (s *Source) reset() {
+	s.Close()
+	s.options.Addr = s.named
 }
 
 // Address returns "host:port".
@@ -36,7 +48,7 @@ func (s *Source) Address() string { return s.options.Addr }
 
 // SourceStatus is the state of the external master.
 type SourceStatus struct {
-	IP       string // at which it answered
+	Address  string // "ip:port" at which it answered
 	Upstream string // its own master, if it is a replica
 	Replid   string
 	Offset   int64
@@ -44,13 +56,55 @@ type SourceStatus struct {
 	HasData  bool
 	Guarded  bool // it refuses writes while it has too few replicas
 	Loading  bool
-	Cluster  bool // other masters have a part of the data
+	Cluster  bool     // it is in cluster mode
+	Slots    slot.Set // that it serves; all without a cluster
+	Layout   string   // why its slots can't be copied; "" if they can
 	Release  engine.Release
 	Size
 }
 
-// Status reads the state of the server.
+// Status reads the state of the server. In a cluster, it first connects to the master that the shard follows. All later
+// commands go there.
 func (s *Source) Status(ctx context.Context) (SourceStatus, error) {
+	state, err := s.serverStatus(ctx)
+	switch {
+	case err != nil:
+		return state, err
+	case !state.Cluster && s.part.Shards > 1:
+		state.Layout = s.part.mismatch("it is not in a cluster")
+		return state, nil
+	case !state.Cluster:
+		state.Slots = slot.All()
+		return state, nil
+	}
+	nodes, err := s.do(ctx, "CLUSTER", "NODES")
+	if err != nil {
+		return SourceStatus{}, err
+	}
+	view, err := cluster.ParseView(nodes)
+	if err != nil {
+		return SourceStatus{}, err
+	}
+	master, problem := s.part.masterIn(view)
+	address := net.JoinHostPort(master.IP, strconv.Itoa(master.Port))
+	switch {
+	case problem != "":
+		state.Layout = problem
+	case master.Self && len(view.Migrating)+len(view.Importing) > 0:
+		state.Slots, state.Layout = master.Slots, "slots are being moved in its cluster: finish that"
+	case master.Self:
+		state.Slots = master.Slots
+	case s.options.Addr == s.named && address != s.named:
+		s.Close()
+		s.options.Addr = address
+		return s.Status(ctx)
+	default:
+		state.Layout = "its slots have another master now, " + address
+	}
+	return state, nil
+}
+
+func (s *Source) serverStatus(ctx context.Context) (SourceStatus, error) {
 	text, err := s.do(ctx, "INFO")
 	var another *certs.NameError
 	if errors.As(err, &another) {
@@ -60,12 +114,8 @@ func (s *Source) Status(ctx context.Context) (SourceStatus, error) {
 		return SourceStatus{}, err
 	}
 	state, err := read(info.Parse(text))
-	state.IP = s.conn.RemoteIP()
-	if state.Cluster {
-		text, _ = s.do(ctx, "CLUSTER", "INFO") // if the user may not ask that, it counts as one of several masters
-		cluster := info.Parse(text)
-		state.Cluster = cluster.Int("cluster_size") != 1 || cluster.Int("cluster_slots_assigned") != slot.Count
-	}
+	_, port, _ := net.SplitHostPort(s.options.Addr)
+	state.Address = net.JoinHostPort(s.conn.RemoteIP(), port)
 	return state, err
 }
 
@@ -91,17 +141,26 @@ func read(fields info.Info) (SourceStatus, error) {
 	return state, nil
 }
 
-// Problem returns why a release can't replicate from a server in this state; "" if it can.
-func (s SourceStatus) Problem(own engine.Release) string {
+// Target is the server that copies an external master.
+type Target struct {
+	Release engine.Release
+	Room    Room
+	Slots   slot.Set // that it copies
+}
+
+// Problem returns why the target can't replicate from a server in this state; "" if it can.
+func (s SourceStatus) Problem(t Target) string {
 	switch {
-	case !own.Reads(s.Release):
-		return fmt.Sprintf("it is %s, whose data %s can't read: take an image of that release, or a later one", s.Release, own)
-	case s.Cluster:
-		return "it is part of a cluster, which has its data on several servers"
+	case !t.Release.Reads(s.Release):
+		return fmt.Sprintf("it is %s, whose data %s can't read: take an image of that release, or a later one", s.Release, t.Release)
+	case s.Layout != "":
+		return s.Layout
+	case s.Slots != t.Slots:
+		return "slots have moved in its cluster since the copy began: move them back, or " + installAgain
 	case s.Upstream != "":
 		return "it is a replica itself: name its master, " + s.Upstream
 	default:
-		return ""
+		return s.Misfit(t.Room)
 	}
 }
 

@@ -9,13 +9,12 @@ import (
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/certs"
 	"github.com/helm-valkey/helm-valkey/entrypoint/clock"
-	"github.com/helm-valkey/helm-valkey/entrypoint/engine"
 )
 
-// Survey is the last state of the external master, or the error of reading it.
+// Survey is what is known about the external master.
 type Survey struct {
-	State  SourceStatus
-	Err    error
+	State  SourceStatus  // the last one that was read
+	Err    error         // of the last attempt
 	At     time.Duration // when that was, by package clock; 0: never
 	Good   time.Duration // when it last had data
 	Proven bool          // it has answered, and since then no other server has in its place
@@ -29,8 +28,11 @@ func (s *Source) Watch(ctx context.Context, report func(Survey)) {
 	var last Survey
 	for ctx.Err() == nil {
 		last.At = clock.Now()
-		last.State, last.Err = s.Status(ctx)
-		s.Close()
+		state, err := s.Status(ctx)
+		if last.Err = err; err == nil {
+			last.State = state
+		}
+		s.reset()
 		var another *certs.NameError
 		last.Proven = last.Err == nil || last.Proven && !errors.As(last.Err, &another)
 		if last.Err == nil && last.State.HasData && !last.State.Loading {
@@ -45,12 +47,12 @@ func (s *Source) Watch(ctx context.Context, report func(Survey)) {
 func (s *Survey) Lost() bool { return s.At > 0 && s.Err == nil && !s.State.Loading && !s.State.HasData }
 
 // Problem returns why the release can't follow the external master; "" if it can.
-func (s *Survey) Problem(own engine.Release) string {
+func (s *Survey) Problem(t Target) string {
 	if s.Err != nil {
 		return s.Err.Error()
 	}
 	if s.At == 0 {
 		return ""
 	}
-	return s.State.Problem(own)
+	return s.State.Problem(t)
 }

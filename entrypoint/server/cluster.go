@@ -78,7 +78,7 @@ func (w *watcher) followInCluster(source string) bool {
 		return true
 	}
 	d := w.desired.Load()
-	if d.Isolated && !w.followPlaceholder(source) {
+	if d.Seeding && !w.followPlaceholder(source) {
 		return false
 	}
 	if g.source != source {
@@ -93,8 +93,7 @@ func (w *watcher) followInCluster(source string) bool {
 		}
 	}
 	w.log.Info("following", "address", source)
-	g.replicates = true
-	g.replicates = w.setMasterLogin(d.Role == mastership.External)
+	g.replicates = w.setMasterLogin(d.Role == mastership.External, true)
 	return g.replicates && w.acceptReplicas()
 }
 
@@ -123,7 +122,7 @@ func (w *watcher) promoteInCluster() bool {
 			return false // clients are redirected to it at once, so it must accept writes
 		}
 	}
-	w.isolation.placeholder = cluster.Placeholder{} // it needs a restart to follow that again
+	w.seeding.placeholder = cluster.Placeholder{} // it needs a restart to follow that again
 	// If the cluster makes it a replica again, it must not lose its data by that.
 	g.replicates = g.replicates && !w.command(loginAs(acl.Nobody, acl.Nobody)...)
 	return w.acceptReplicas()

@@ -50,11 +50,11 @@ func (w *watcher) renewPassword() {
 func (w *watcher) gateClosed() bool { return w.settings.Sharded() && !w.gate.replicates }
 
 // setMasterLogin sets how the server logs in to its master: to an external one as in the settings, otherwise as the user
-// for replication.
-func (w *watcher) setMasterLogin(external bool) bool {
+// for replication. A server that must not replicate gets a login that no master accepts.
+func (w *watcher) setMasterLogin(external, replicates bool) bool {
 	username, password := acl.Replication, w.masterPassword
 	switch {
-	case w.gateClosed():
+	case !replicates:
 		username, password = acl.Nobody, acl.Nobody
 	case external:
 		username, password = w.settings.External.Username, w.settings.External.Password

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/helm-valkey/helm-valkey/entrypoint/cluster/slot"
 	"github.com/helm-valkey/helm-valkey/entrypoint/conf"
 	"github.com/helm-valkey/helm-valkey/entrypoint/data"
 	"github.com/helm-valkey/helm-valkey/entrypoint/handover"
@@ -25,7 +26,8 @@ type Desired struct {
 	MasterNode     string        // its id in the cluster of a sharded release
 	ClusterMaster  string        // the id of the server's present master in the cluster, as the agent knows it
 	InOtherShard   bool          // ClusterMaster belongs to another shard
-	Isolated       bool          // the server must not join the cluster yet: see isolated.go
+	Seeding        bool          // the server must not join the cluster yet: see seeding.go
+	SeededSlots    slot.Set      // the slots whose keys it copies then
 	MasterReady    bool          // the server at MasterAddress accepts replicas
 	MasterPosition data.Position // how far the data of that server reaches
 	OthersHoldData bool          // another pod holds data
@@ -68,7 +70,7 @@ func (w *watcher) reconcile() bool {
 	if !w.answersReads && (w.status.Master() || w.status.Linked()) {
 		w.answersReads = w.allowReads("yes")
 	}
-	w.reconcileIsolation(d.Isolated)
+	w.reconcileSeeding(d.Seeding)
 	w.renewPassword()
 	w.applyConfiguration()
 	w.countOldLogins()
@@ -76,7 +78,7 @@ func (w *watcher) reconcile() bool {
 	w.setPlainPort(d.Plaintext)
 	w.disconnectReplicas()
 	w.loadUnreplicated()
-	if external := d.Role == mastership.External; (external != w.externalLogin || w.loginChanged.Load()) && !w.setMasterLogin(external) {
+	if external := d.Role == mastership.External; (external != w.externalLogin || w.loginChanged.Load()) && !w.setMasterLogin(external, !w.gateClosed()) {
 		return acted // a password must not go to the wrong server
 	}
 	source := w.status.Source()
@@ -231,7 +233,11 @@ func (w *watcher) follow(source string) bool {
 		w.disconnectClients()
 		defer w.disconnectClients() // and those that have come back meanwhile
 	}
-	if source != conf.Detached && !w.encryptReplication(w.settings.TLSTo(source) != nil) {
+	encrypted := w.settings.TLSTo(source) != nil
+	if w.externalLogin {
+		encrypted = w.settings.TLS.External != nil
+	}
+	if source != conf.Detached && !w.encryptReplication(encrypted) {
 		return false
 	}
 	return w.command(replicaOf(source)...)

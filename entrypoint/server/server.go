@@ -7,7 +7,7 @@
 //	watcher.go        reads the status of a process
 //	reconcile.go      gives it the commands that bring it to its desired state
 //	cluster.go        the same for a server of a sharded release
-//	isolated.go       lets such a server copy an external master
+//	seeding.go        lets such a server copy an external master
 //	disk.go           keeps its data on disk
 //	resync.go         delays full syncs that fail again and again
 //	output.go         remembers the warnings in the server's log
@@ -252,7 +252,7 @@ func (s *Server) runProcess() (code int, stopped bool) {
 	w := s.newWatcher(s.dir.Start())
 	w.status.Restored = restored
 	if s.next != nil {
-		w.isolation.placeholder, s.next = *s.next, nil
+		w.seeding.placeholder, s.next = *s.next, nil
 	}
 	p, err := w.start()
 	if err != nil {
@@ -323,11 +323,11 @@ func (s *Server) Woken() bool {
 func (w *watcher) start() (*process.Process, error) {
 	s, start := w.Server, w.status.Start
 	if s.settings.Sharded() {
-		master, err := prepareNodes(s.settings.Data.Dir, s.settings.PodName, w.isolation.placeholder, s.release)
+		master, err := prepareNodes(s.settings.Data.Dir, s.settings.PodName, w.seeding.placeholder, s.release)
 		if err != nil {
 			return nil, err
 		}
-		w.isolation.external = master == cluster.ExternalID(s.settings.PodName)
+		w.seeding.external = master == cluster.ExternalID(s.settings.PodName)
 	}
 	if s.applied.variable == "" {
 		if err := s.ReloadConfiguration(); err != nil {
@@ -335,7 +335,7 @@ func (w *watcher) start() (*process.Process, error) {
 		}
 		s.applied.variable = *s.config.Load()
 	}
-	s.applied.fixed = conf.Fixed(s.settings, conf.Start{AppendOnly: start.AppendOnly, Users: s.firstUsers(), Release: s.release, External: w.isolation.external})
+	s.applied.fixed = conf.Fixed(s.settings, conf.Start{AppendOnly: start.AppendOnly, Users: s.firstUsers(), Release: s.release, External: w.seeding.external})
 	if certs := s.settings.TLS.Certs; certs != nil {
 		if err := certs.Bundle().Write(s.settings.Server.RunDir); err != nil {
 			return nil, err

@@ -29,7 +29,7 @@ type Status struct {
 	forks        []data.Fork   // where the earlier histories of the data ended
 	Nodes        string        // the reply to CLUSTER NODES
 	Joined       bool          // it has seen cluster_state ok
-	Databases    int           // how many an isolated server has; 0: not known
+	Databases    int           // how many a seeding server has; 0: not known
 	CommandsID   int           // the last Desired.Commands that it got
 	Restored     bool          // it started with a restored backup
 	ReadOnly     bool          // the disk is read-only or gone: no record can be saved
@@ -45,7 +45,7 @@ type Status struct {
 // Lasting is the part of the status that outlives a process.
 type Lasting struct {
 	Damaged        bool              // no server runs, because it can't load its data
-	Spoiled        bool              // its copy of an external master is wrong
+	WrongCopy      bool              // its copy of an external master is wrong
 	Problem        string            // why the server can't load its data, or can't copy the master's; "": it can
 	UserProblems   []string          // what is wrong with the server's users
 	ClientSettings map[string]string // what clients have set at run time

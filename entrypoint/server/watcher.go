@@ -42,7 +42,7 @@ type watcher struct {
 	certs          *certs.Bundle // that the server has loaded
 	plainPort      int           // where it listens without TLS; 0: nowhere
 	gate           gate          // see cluster.go
-	isolation      isolation
+	seeding        seeding
 	answersReads   bool          // the server answers reads without a master, too
 	started        time.Duration // when the process started
 
@@ -162,7 +162,7 @@ func emptied(before, now info.Info) bool {
 // readInfo reads the state of the replication, and once in a while everything.
 func (w *watcher) readInfo() (info.Info, error) {
 	before := w.status.Info
-	if before != nil && !before.Is("loading") && !w.disk.awaitsSnapshot && !w.isolation.patient && w.now()-w.fullInfoAt < fullInfoEvery {
+	if before != nil && !before.Is("loading") && !w.disk.awaitsSnapshot && !w.seeding.longTimeout && w.now()-w.fullInfoAt < fullInfoEvery {
 		reply, err := w.do("INFO", "replication")
 		if err != nil {
 			return nil, err

@@ -29,6 +29,7 @@
 //	PASSWORD_OVERLAP      how long the old password stays valid after a change (default 1h)
 //	USERS_FILES           ACL files, comma-separated, with more users of the server; read again when they change
 //	EXTERNAL_MASTER       "host:port" of a server outside the release: until the release is promoted, its master's pod replicates from it
+//	EXTERNAL_SHARDS       if that server is in a cluster: the number of its masters. So many shards each replicate from one (default: 1)
 //	EXTERNAL_USERNAME     the user name there (default: the default user)
 //	EXTERNAL_PASSWORD_FILE
 //	                      file with the password there; empty: no authentication
@@ -231,6 +232,7 @@ type Sentinels struct {
 type External struct {
 	Address            string // "": there is none
 	Username, Password string
+	Shards             int // how many masters its cluster has; 1 without a cluster
 }
 
 const prefix = "ENTRYPOINT_"
@@ -283,6 +285,7 @@ func Read(environ []string) (Settings, error) {
 		},
 		External: External{
 			Address:  r.text("EXTERNAL_MASTER", ""),
+			Shards:   r.number("EXTERNAL_SHARDS", 1, 1, 1000),
 			Username: r.text("EXTERNAL_USERNAME", ""),
 			Password: r.password("EXTERNAL_PASSWORD_FILE"),
 		},
@@ -412,8 +415,8 @@ func (s Settings) HomePod() string {
 	return pod
 }
 
-// MayGrow reports whether this pod has data, and elects with the pods of the other architecture while the release grows into
-// shards: it is in the first shard, or in none.
+// MayGrow reports whether this pod takes part when a release grows into shards. The old pods and the pods of the first shard then
+// elect one master together.
 func (s Settings) MayGrow() bool {
 	return s.Role != Sentinel && (!s.Sharded() || strings.HasSuffix(s.Shard, "-0"))
 }

@@ -55,18 +55,13 @@ func (r *reader) encryption(external string) TLS {
 	return t
 }
 
-// TLSTo returns the TLS configuration for connections to a server of the release, or to the
-// external master; nil: no TLS. The port says which, because it is the same in all pods.
+// TLSTo returns the TLS configuration for connections to a server of the release; nil: no TLS. The port says
+// which, because it is the same in all pods.
 func (s Settings) TLSTo(address string) *tls.Config {
-	_, port, _ := net.SplitHostPort(address)
-	switch {
-	case address == s.External.Address:
-		return s.TLS.External
-	case s.TLS.Certs != nil && port == strconv.Itoa(s.TLS.Port):
+	if _, port, _ := net.SplitHostPort(address); s.TLS.Certs != nil && port == strconv.Itoa(s.TLS.Port) {
 		return s.TLS.Certs.Client()
-	default:
-		return nil
 	}
+	return nil
 }
 
 // Encrypts reports whether this pod replicates over TLS where others can. In a cluster all servers have to do the same. Beside

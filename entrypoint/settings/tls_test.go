@@ -24,14 +24,14 @@ func TestReadTLS(t *testing.T) {
 		{"none", pod, 6379, nil, []string{"10.0.0.1:6379", "10.0.0.1:6390"}},
 		{"alone", encrypted, 0, []string{"10.0.0.1:6390"}, []string{"10.0.0.1:6379"}},
 		{"beside plain text", append(encrypted, "ENTRYPOINT_TLS_PLAINTEXT=true"), 6379, []string{"[fd00::1]:6390"}, []string{"10.0.0.1:6379", "127.0.0.1:1"}},
-		{"an external master", append(encrypted, external...), 0, []string{"old:6379", "10.0.0.1:6390"}, []string{"10.0.0.1:6379"}},
-		{"an external master without", append(encrypted, "ENTRYPOINT_EXTERNAL_MASTER=old:6390"), 0, []string{"10.0.0.1:6390"}, []string{"old:6390"}},
+		{"an external master", append(encrypted, external...), 0, []string{"10.0.0.1:6390"}, []string{"10.0.0.1:6379"}},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
 			s, err := Read(tt.environ)
 			require.NoError(t, err)
 			require.Equal(t, tt.plain, s.PlainPort())
+			require.Equal(t, s.External.Address != "", s.TLS.External != nil)
 			for _, address := range tt.wantTLS {
 				require.NotNil(t, s.TLSTo(address), address)
 			}

@@ -38,6 +38,12 @@ func TestExternalMaster(t *testing.T) {
 		require.NotEmpty(t, first["ENTRYPOINT_EXTERNAL_PASSWORD_FILE"])
 		require.NotContains(t, environment(server(t, shard(t, all, "1"))), outside)
 	})
+	t.Run("from a cluster", func(t *testing.T) {
+		all := rendering{values: "{architecture: cluster, externalMaster: {host: old, shards: 2}}"}.objects(t)
+		second := environment(server(t, shard(t, all, "1")))
+		require.Equal(t, []string{"old:6379", "2"}, []string{second[outside], second["ENTRYPOINT_EXTERNAL_SHARDS"]})
+		require.NotContains(t, environment(server(t, shard(t, all, "2"))), outside)
+	})
 	t.Run("at an address", func(t *testing.T) {
 		all := rendering{values: `externalMaster: {host: "fd00::1", port: 7000}`}.objects(t)
 		require.Equal(t, "[fd00::1]:7000", environment(server(t, master(t, all)))[outside])

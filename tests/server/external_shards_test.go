@@ -17,12 +17,17 @@ import (
 	"github.com/helm-valkey/helm-valkey/tests/writer"
 )
 
+// replicating are pairs of an old and a new release.
+var replicating = [][2]string{
+	{"redis-7.0", "valkey-9.1"}, {"redis-7.0", "redis-7.0"}, {"redis-7.0", "redis-8.0"}, {"redis-8.0", "redis-8.0"},
+	{"redis-7.0", "valkey-8.0"}, {"redis-7.0", "valkey-8.1"}, {"valkey-8.0", "valkey-8.0"}, {"valkey-8.0", "valkey-8.1"},
+	{"valkey-8.0", "valkey-9.1"}, {"valkey-8.1", "valkey-8.1"}, {"valkey-8.1", "valkey-9.1"}, {"valkey-9.1", "valkey-9.1"},
+}
+
 // A release with shards takes over the data of a single server outside.
 func TestExternalIntoShards(t *testing.T) {
 	t.Parallel()
-	pairs := [][2]string{{"redis-7.0", "valkey-9.1"}, {"redis-7.0", "redis-7.0"}, {"redis-7.0", "redis-8.0"}, {"redis-8.0", "redis-8.0"},
-		{"redis-7.0", "valkey-8.0"}, {"valkey-8.0", "valkey-8.1"}, {"valkey-8.1", "valkey-9.1"}, {"valkey-9.1", "valkey-9.1"}}
-	for _, pair := range release.Few(pairs[:1], pairs) {
+	for _, pair := range release.Few(replicating[:1], replicating) {
 		t.Run(pair[0]+" to "+pair[1], func(t *testing.T) { intoShards(t, pair[0], pair[1]) })
 	}
 	t.Run("what does not fit", intoShardsIsRefused)
@@ -56,9 +61,7 @@ func intoShards(t *testing.T, from, to string) {
 	old.Do("SET", "before", "1")
 	r.Start()
 	r.WaitFollowing(old)
-	for _, p := range r.Pods() {
-		p.WaitReady()
-	}
+	waitAllReady(r)
 	// A server in cluster mode keeps the keys of each slot apart, and clients can't send it such commands.
 	old.Do("MSET", "a", "1", "b", "2", "c", "3", "d", "4", "gone", "5")
 	old.Do("RENAME", "a", "renamed")

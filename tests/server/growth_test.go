@@ -162,21 +162,23 @@ func growthIsRolledBackTooLate(t *testing.T) {
 	requireAllKept(t, r, ledger)
 }
 
-// A server without shards copies a cluster that has only one.
+// The shards shrink to one, and a release without shards copies that.
 func backToOneServer(t *testing.T) {
-	old := release.NewOutside(t, release.DefaultEngine(t), "", "cluster-enabled yes\ncluster-require-full-coverage no")
-	old.Start()
-	old.Do("CLUSTER", "ADDSLOTSRANGE", "0", "16000")
-	r := release.New(t, release.Options{Standalone: true, Persistence: "aof"})
-	r.Follow(old)
-	r.Start()
-	waitReason(t, r, "it is part of a cluster")
-	old.Do("CLUSTER", "ADDSLOTSRANGE", "16001", "16383")
-	load := oldLoad(t, old)
-	r.Master.WaitReady()
-	r.WaitAcknowledged(load, 200)
-	_, err := r.Master.Promote()
+	old := release.Run(t, sharded(1))
+	options := old.Clients()
+	options.Wait = 0
+	load := old.LoadWith(options)
+	_, err := old.Shrink(1)
 	require.NoError(t, err)
+	old.RemoveShards(2)
+	r := old.Beside(release.Options{Standalone: true, Persistence: "aof"})
+	r.FollowAddress(old.Shard(0)[1].Address(), password) // the Service leads to any pod
+	r.Start()
+	r.Master.WaitReady()
+	old.WaitAcknowledged(load, 200)
+	_, err = r.Master.Promote()
+	require.NoError(t, err)
+	time.Sleep(3 * time.Second) // the old release must go on refusing writes
 	requireAllKept(t, r, load.Stop())
 }
 

@@ -169,6 +169,10 @@ Sentinels are told of each other by the same names as clients, and stay inside.
 {{- $host := contains ":" $external.host | ternary (printf "[%s]" $external.host) $external.host -}}
 - name: ENTRYPOINT_EXTERNAL_MASTER
   value: {{ printf "%s:%d" $host ($external.port | default 6379 | int) | quote }}
+{{- if gt (int $external.shards) 1 }}
+- name: ENTRYPOINT_EXTERNAL_SHARDS
+  value: {{ $external.shards | int | quote }}
+{{- end }}
 {{- with $external.username }}
 - name: ENTRYPOINT_EXTERNAL_USERNAME
   value: {{ . | quote }}

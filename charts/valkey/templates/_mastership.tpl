@@ -116,7 +116,8 @@ true
 
 {{/* valkey.follows: dict "root" "role", and "shard": `true` if these pods are told of the server outside, or nothing */}}
 {{- define "valkey.follows" -}}
-{{- if or (eq .role "master") (and (eq .role "cluster") (eq (toString .shard) "0")) -}}
+{{- $shards := (.root.Values.externalMaster | default dict).shards | default 1 | int -}}
+{{- if or (eq .role "master") (and (eq .role "cluster") (lt (int .shard) $shards)) -}}
 {{- include "valkey.external" .root -}}
 {{- end -}}
 {{- end -}}

@@ -156,8 +156,18 @@ func (r *Release) Dial(ctx context.Context, address string) (conn net.Conn, err 
 	return conn, nil
 }
 
+// Beside returns a release without a network of its own, whose pods are where the clients of r are.
+func (r *Release) Beside(options Options) *Release {
+	other := New(r.TB, options)
+	other.beside = r
+	return other
+}
+
 // AsClient runs work where clients are. Commands that it starts are there, too.
 func (r *Release) AsClient(work func() error) error {
+	if r.beside != nil {
+		return r.beside.AsClient(work)
+	}
 	if r.network == nil {
 		return work()
 	}
@@ -167,7 +177,7 @@ func (r *Release) AsClient(work func() error) error {
 // inside runs work where the pod is.
 func (p *Pod) inside(work func() error) error {
 	if p.release.network == nil {
-		return work()
+		return p.release.AsClient(work)
 	}
 	return p.release.network.pods[p.Name].do(work)
 }

@@ -75,6 +75,7 @@ type Release struct {
 	aside     []*Pod // pods of the other architecture, while the release grows into shards
 	dir       string
 	network   *network   // nil: all on loopback
+	beside    *Release   // see Beside
 	endpoints *endpoints // nil where mastership does not move
 	http      *http.Client
 
