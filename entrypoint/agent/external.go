@@ -41,7 +41,7 @@ func (a *Agent) promote(o migrate.Order) migrate.Status {
 		err = a.cutOver(o)
 	}
 	s := a.snapshot()
-	status := migrate.Status{Pod: a.settings.PodName, Leader: s.Leader, Source: s.Source, Copies: s.Copies}
+	status := migrate.Status{Pod: a.settings.PodName, Leader: s.Leader, Source: s.Source, Copies: s.Copies, Empty: !s.Observed.Info.HasData()}
 	if s.Copies {
 		status.Source, status.Lag = cmp.Or(s.Source, a.settings.External.Address), s.Lag()
 		status.Gone = s.Survey.Err != nil || !s.Observed.Linked()
@@ -67,6 +67,9 @@ func (a *Agent) cutOver(o migrate.Order) error {
 	}
 	if s.External.Address != "" {
 		c.Source = migrate.At(s, s.Shard)
+		if last := a.snapshot().Survey.State; last.Cluster {
+			c.Source.Last = last.Address
+		}
 	}
 	began := time.Now()
 	err := c.Run(context.Background(), o)

@@ -116,7 +116,7 @@ func (c *Controller) surveyObstacle() string {
 	return ""
 }
 
-// shardsObstacle returns why this shard may not follow the external master for the sake of the other shards. It will take the slots
+// shardsObstacle returns why this shard may not follow the external master because of the other shards. It will take the slots
 // of that master, so no other shard may know an owner for them. They do if this shard has lost its volumes after the promotion.
 func (c *Controller) shardsObstacle() string {
 	if c.Settings.Sharded() && len(c.expectedPods) == 0 {

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/clock"
+	"github.com/helm-valkey/helm-valkey/entrypoint/cluster/slot"
 	"github.com/helm-valkey/helm-valkey/entrypoint/info"
 	"github.com/helm-valkey/helm-valkey/entrypoint/resp"
 	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
@@ -80,14 +81,19 @@ func (c *Cutover) Run(ctx context.Context, o Order) error {
 	}
 	state, err := c.awaitSync(ctx)
 	switch {
-	case err != nil, o.DryRun:
+	case err != nil:
 		return err
+	case state.CutOff && o.Fence != FenceRest:
+		return fmt.Errorf("%s does not reach most masters of its cluster, which may have replaced it", c.Source.Address())
+	case o.Fence == FenceNone && o.DryRun:
+		return nil
 	case o.Fence == FenceNone:
 		return c.takeOver(ctx, quietFor)
-	case o.Fence == FenceSource:
-		return c.withFence(ctx, state)
+	case o.DryRun:
+		_, err = c.Source.Fenced(ctx)
+		return c.fenceError(err)
 	default:
-		return fmt.Errorf("unknown fence %q", o.Fence)
+		return c.withFence(ctx, state)
 	}
 }
 
@@ -110,11 +116,8 @@ func (c *Cutover) withFence(ctx context.Context, state SourceStatus) (err error)
 			err = errors.Join(err, fmt.Errorf("and %s could not be told to accept writes as before: promote again when it answers: %w", address, undone))
 		}
 	}()
-	switch err = c.Source.Fence(ctx, state.Release); {
-	case isServerError(err):
-		return fmt.Errorf("%s can't be kept from accepting writes: %w: give the user the right to it; or stop all clients that write to it, and promote with --no-fence", address, err)
-	case err != nil:
-		return fmt.Errorf("%s does not answer: %w", address, err)
+	if err = c.Source.Fence(ctx, state.Release); err != nil {
+		return c.fenceError(err)
 	}
 	now, err := c.Source.Status(ctx)
 	if err == nil && !now.Guarded {
@@ -124,6 +127,17 @@ func (c *Cutover) withFence(ctx context.Context, state SourceStatus) (err error)
 		return err
 	}
 	return c.takeOver(ctx, 0)
+}
+
+func (c *Cutover) fenceError(err error) error {
+	switch {
+	case err == nil:
+		return nil
+	case isServerError(err):
+		return fmt.Errorf("%s can't be kept from accepting writes: %w: give the user the right to it; or stop all clients that write to it, and promote with --no-fence", c.Source.Address(), err)
+	default:
+		return fmt.Errorf("%s does not answer: %w", c.Source.Address(), err)
+	}
 }
 
 // takeOver waits for the last writes, and makes this pod master.
@@ -301,7 +315,7 @@ func (c *Cutover) checkGone(ctx context.Context) error {
 	switch {
 	case i.Is("loading"), i.Is("master_sync_in_progress"):
 		return errors.New("a full sync is running, or data is being loaded")
-	case !i.HasData():
+	case !i.HasData() && c.Target.Slots == slot.All(): // one master of a cluster may have had no keys
 		return errors.New("no data was copied from there: this release is empty")
 	}
 	c.runID = i["run_id"]

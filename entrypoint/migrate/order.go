@@ -17,6 +17,7 @@ const (
 	FenceSource Fence = ""     // the external master has to refuse writes
 	FenceNone   Fence = "none" // the operator has stopped all clients that write
 	FenceGone   Fence = "gone" // the external master is lost, with all writes that this release has not received
+	FenceRest   Fence = "rest" // as FenceSource, but other masters of its cluster are lost
 )
 
 // Message carries an Order to the pod's agent.
@@ -31,6 +32,7 @@ type Status struct {
 	Source string `json:"source,omitempty"` // the external master that the data comes from
 	Copies bool   `json:"copies,omitempty"` // the release still follows it
 	Gone   bool   `json:"gone,omitempty"`   // it does not answer, or there is no link to it
+	Empty  bool   `json:"empty,omitempty"`  // this pod's server has no data
 	Lag    int64  `json:"lag,omitempty"`    // in bytes
 	Error  string `json:"error,omitempty"`  // why the order was not carried out
 }

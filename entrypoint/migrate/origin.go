@@ -10,7 +10,7 @@ import (
 )
 
 // Origin is where copied data comes from: an external master, or the master of some slots in an external cluster. The pods
-// keep its text in their records, so they know their slots whichever server has them there, and after that cluster is gone.
+// keep its text in their records, so they know their slots even after a failover in that cluster, and after it is gone.
 type Origin struct {
 	Address string // as in the values
 	Slots   slot.Set
@@ -45,7 +45,7 @@ type Part struct {
 
 // masterIn returns the master that has this part of a cluster, or why there is none. Masters count in the order of their slots.
 func (p Part) masterIn(view cluster.View) (master cluster.Member, problem string) {
-	masters := slices.DeleteFunc(slices.Clone(view.Members), func(m cluster.Member) bool { return m.Slots == slot.Set{} })
+	masters := mastersIn(view)
 	slices.SortFunc(masters, func(a, b cluster.Member) int { return a.Slots.Ranges()[0][0] - b.Slots.Ranges()[0][0] })
 	switch missing := slot.Count - view.Owned().Len(); {
 	case missing > 0:
@@ -54,6 +54,17 @@ func (p Part) masterIn(view cluster.View) (master cluster.Member, problem string
 		return master, p.mismatch(fmt.Sprintf("its cluster has %d masters with slots", len(masters)))
 	}
 	return masters[p.Shard], ""
+}
+
+func mastersIn(view cluster.View) []cluster.Member {
+	return slices.DeleteFunc(slices.Clone(view.Members), func(m cluster.Member) bool { return m.Slots == slot.Set{} })
+}
+
+// cutOff reports whether the masters that a server does not reach are a majority. Only these can elect another master.
+func cutOff(view cluster.View) bool {
+	masters := mastersIn(view)
+	total := len(masters)
+	return 2*len(slices.DeleteFunc(masters, func(m cluster.Member) bool { return !m.Failed })) > total
 }
 
 func (p Part) mismatch(found string) string {

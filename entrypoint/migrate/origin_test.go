@@ -16,6 +16,14 @@ func TestOrigin(t *testing.T) {
 	}
 }
 
+func TestCutOff(t *testing.T) {
+	for flags, want := range map[string]bool{"master": false, "master,fail?": true} {
+		view, err := cluster.ParseView("aa :1@2 myself,master - 0 0 1 connected 0\nbb :1@2 master,fail - 0 0 2 connected 1\ncc :1@2 " + flags + " - 0 0 3 connected 2")
+		require.NoError(t, err)
+		require.Equal(t, want, cutOff(view))
+	}
+}
+
 func TestMasterOfAPart(t *testing.T) {
 	const nodes = "aa 10.0.0.1:6379@16379 myself,slave bb 0 0 1 connected\n" +
 		"bb 10.0.0.2:6379@16379 master - 0 0 1 connected 100-199\n" +

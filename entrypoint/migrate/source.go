@@ -28,13 +28,15 @@ type Source struct {
 	connection
 	named string // the address in the values. In a cluster, any server may answer there
 	part  Part
+	// Last is where the master was last found in its cluster. It is asked if nobody answers at the named address.
+	Last string
 }
 
 // At returns the external master that a shard follows. Without a password there is no login.
 func At(s settings.Settings, shard string) *Source {
 	e := s.External
 	options := resp.Options{Addr: e.Address, Username: e.Username, Password: e.Password, TLS: s.TLS.External, Timeout: timeout}
-	return &Source{connection{options: options}, e.Address, Part{min(cluster.Number(shard), e.Shards-1), e.Shards}}
+	return &Source{connection: connection{options: options}, named: e.Address, part: Part{min(cluster.Number(shard), e.Shards-1), e.Shards}}
 }
 
 // reset closes the connection. The next Status finds the master again.
@@ -58,6 +60,7 @@ type SourceStatus struct {
 	Loading  bool
 	Cluster  bool     // it is in cluster mode
 	Slots    slot.Set // that it serves; all without a cluster
+	CutOff   bool     // it does not reach most masters of its cluster, which may have replaced it
 	Layout   string   // why its slots can't be copied; "" if they can
 	Release  engine.Release
 	Size
@@ -68,6 +71,8 @@ type SourceStatus struct {
 func (s *Source) Status(ctx context.Context) (SourceStatus, error) {
 	state, err := s.serverStatus(ctx)
 	switch {
+	case err != nil && s.mayRedirect(s.Last):
+		return s.statusAt(ctx, s.Last)
 	case err != nil:
 		return state, err
 	case !state.Cluster && s.part.Shards > 1:
@@ -90,18 +95,28 @@ func (s *Source) Status(ctx context.Context) (SourceStatus, error) {
 	switch {
 	case problem != "":
 		state.Layout = problem
-	case master.Self && len(view.Migrating)+len(view.Importing) > 0:
-		state.Slots, state.Layout = master.Slots, "slots are being moved in its cluster: finish that"
-	case master.Self:
-		state.Slots = master.Slots
-	case s.options.Addr == s.named && address != s.named:
-		s.Close()
-		s.options.Addr = address
-		return s.Status(ctx)
-	default:
+	case master.IP != "" && s.mayRedirect(address):
+		return s.statusAt(ctx, address) // also if the master has answered: a Service leads to another server next time
+	case !master.Self:
 		state.Layout = "its slots have another master now, " + address
+	default:
+		s.Last, state.Slots, state.CutOff = s.options.Addr, master.Slots, cutOff(view)
+		if len(view.Migrating)+len(view.Importing) > 0 {
+			state.Layout = "slots are being moved in its cluster: finish that"
+		}
 	}
 	return state, nil
+}
+
+// mayRedirect reports whether the connection is still for the named address, and this is another one.
+func (s *Source) mayRedirect(address string) bool {
+	return s.options.Addr == s.named && address != s.named && address != ""
+}
+
+func (s *Source) statusAt(ctx context.Context, address string) (SourceStatus, error) {
+	s.Close()
+	s.options.Addr = address
+	return s.Status(ctx)
 }
 
 func (s *Source) serverStatus(ctx context.Context) (SourceStatus, error) {

@@ -29,7 +29,7 @@
 //	PASSWORD_OVERLAP      how long the old password stays valid after a change (default 1h)
 //	USERS_FILES           ACL files, comma-separated, with more users of the server; read again when they change
 //	EXTERNAL_MASTER       "host:port" of a server outside the release: until the release is promoted, its master's pod replicates from it
-//	EXTERNAL_SHARDS       if that server is in a cluster: the number of its masters. So many shards each replicate from one (default: 1)
+//	EXTERNAL_SHARDS       if that server is in a cluster: the number of its masters. Each is copied by one shard (default: 1)
 //	EXTERNAL_USERNAME     the user name there (default: the default user)
 //	EXTERNAL_PASSWORD_FILE
 //	                      file with the password there; empty: no authentication

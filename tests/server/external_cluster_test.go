@@ -4,7 +4,6 @@ package server
 
 import (
 	"fmt"
-	"net"
 	"testing"
 	"time"
 
@@ -25,6 +24,7 @@ func TestExternalCluster(t *testing.T) {
 		t.Run("into more shards with TLS", fromClusterWithTLS)
 		t.Run("servers are lost on both sides", fromClusterWhileServersAreLost)
 		t.Run("an old master is gone", fromClusterWithoutAMaster)
+		t.Run("an empty one is gone", fromClusterWithoutAnEmptyMaster)
 		t.Run("the wrong number of shards", fromClusterWithAWrongNumber)
 	}
 }
@@ -32,12 +32,12 @@ func TestExternalCluster(t *testing.T) {
 // oldSlots are neither even nor in order, as after some years.
 var oldSlots = []string{"4000-9999", "0-1999 15000-16383", "2000-3999 10000-14999"}
 
-func followingCluster(t *testing.T, from, to string, replicas int) (*release.Release, []*release.Outside) {
+func followingCluster(t *testing.T, from, to string, replicas int) (*release.Release, release.OutsideCluster) {
 	t.Helper()
 	options := sharded(replicas)
 	options.Engine, options.Persistence, options.ReplicaVolumes = engineNamed(t, to), "aof", true
 	r := release.New(t, options)
-	return r, r.RunOutsideCluster(engineNamed(t, from), oldPassword, "", oldSlots...)
+	return r, r.RunOutsideCluster(engineNamed(t, from), release.Port, oldPassword, "", oldSlots...)
 }
 
 // oldLoads write to each of the servers, which accept the keys of their slots.
@@ -63,7 +63,8 @@ func waitAllReady(r *release.Release) {
 }
 
 func fromCluster(t *testing.T, from, to string) {
-	r, old := followingCluster(t, from, to, 1)
+	r, cluster := followingCluster(t, from, to, 1)
+	old := cluster.Servers
 	loads := oldLoads(r, old[:3])
 	r.Start()
 	waitAllReady(r)
@@ -79,13 +80,16 @@ func fromCluster(t *testing.T, from, to string) {
 	}
 
 	// A promotion that got halfway is finished by the next.
-	old[2].Do("ACL", "SETUSER", "default", "-config")
-	_, err = r.Master.Promote()
-	require.ErrorContains(t, err, "only 2 of 3 shards are promoted")
-	old[2].Do("ACL", "SETUSER", "default", "+config")
-	r.WaitAcknowledged(loads[2], 20)
+	old[2].Do("ACL", "SETUSER", "default", "-config|set")
 	said, err := r.Master.Promote()
+	require.ErrorContains(t, err, "only 2 of 3 shards are promoted")
+	require.Contains(t, said, old[0].Address()+" keeps its data and refuses writes")
+	old[2].Do("ACL", "SETUSER", "default", "+config|set")
+	r.WaitAcknowledged(loads[2], 20)
+	said, err = r.Master.Promote()
 	require.NoError(t, err)
+	require.Equal(t, "1", infoOf(old[1], "sync_full"), "the shard stays with its master, whichever server the Service leads to")
+	require.Equal(t, "0", infoOf(old[1], "sync_partial_ok"))
 	for _, o := range old[:3] {
 		require.Contains(t, said, o.Address()+" keeps its data and refuses writes")
 	}
@@ -101,11 +105,11 @@ func fromClusterWithTLS(t *testing.T) {
 	options.Persistence, options.ReplicaVolumes = "aof", true
 	r, authority := release.New(t, options), certstest.New("authority")
 	r.OnlyTLS(authority)
-	files := authority.WriteFor("10.0.0.4", t.TempDir(), time.Hour) // the server that the values name
-	old := r.RunOutsideCluster(engineNamed(t, "valkey-8.1"), oldPassword,
-		fmt.Sprintf("tls-port 7000\ntls-cert-file %s\ntls-key-file %s\ntls-ca-cert-file %s", files.Cert, files.Key, files.CA), "0-99", "100-16383")
+	files := authority.WriteFor("10.0.0.1", t.TempDir(), time.Hour) // for the Service
+	old := r.RunOutsideCluster(engineNamed(t, "valkey-8.1"), "7000", oldPassword,
+		fmt.Sprintf("tls-port 7000\ntls-cert-file %s\ntls-key-file %s\ntls-ca-cert-file %s", files.Cert, files.Key, files.CA), "0-99", "100-16383").Servers
 	for _, p := range r.Pods()[:4] {
-		p.Env["EXTERNAL_MASTER"], p.Env["EXTERNAL_CA_FILE"] = net.JoinHostPort(old[2].Host(), "7000"), files.CA
+		p.Env["EXTERNAL_CA_FILE"] = files.CA
 	}
 	loads := oldLoads(r, old[:2])
 	r.Start()
@@ -118,7 +122,8 @@ func fromClusterWithTLS(t *testing.T) {
 }
 
 func fromClusterWhileServersAreLost(t *testing.T) {
-	r, old := followingCluster(t, "redis-7.0", "valkey-9.1", 1)
+	r, cluster := followingCluster(t, "redis-7.0", "valkey-9.1", 1)
+	old := cluster.Servers
 	loads := oldLoads(r, old)
 	r.Start()
 	waitAllReady(r)
@@ -141,7 +146,8 @@ func fromClusterWhileServersAreLost(t *testing.T) {
 }
 
 func fromClusterWithoutAMaster(t *testing.T) {
-	r, old := followingCluster(t, "valkey-8.1", "valkey-9.1", 0)
+	r, cluster := followingCluster(t, "valkey-8.1", "valkey-9.1", 0)
+	old := cluster.Servers
 	loads := oldLoads(r, old[:3])
 	r.Start()
 	waitAllReady(r)
@@ -150,10 +156,27 @@ func fromClusterWithoutAMaster(t *testing.T) {
 	loads[1].Stop()
 	old[1].Do("WAIT", "1", "5000")
 	old[1].Kill()
+	cluster.Service.Close() // the other servers are not ready without all slots
 	waitReason(t, r, "no link to")
 	said, err := r.Master.Promote("--source-is-gone")
 	require.NoError(t, err)
-	require.Contains(t, said, old[0].Address()+" keeps its data and refuses writes", "the other masters still had clients")
+	require.Contains(t, said, "comes back, it accepts writes")
+	require.Equal(t, "1000000", old[0].Do("CONFIG", "GET", "min-replicas-to-write").Array[1].Str, "the other masters still had clients")
+	r.WaitBalanced()
+	requireLoadsKept(t, r, loads)
+}
+
+// Nobody knows any more whether that master had keys.
+func fromClusterWithoutAnEmptyMaster(t *testing.T) {
+	r, cluster := followingCluster(t, "valkey-9.1", "valkey-9.1", 0)
+	loads := oldLoads(r, cluster.Servers[:1])
+	r.Start()
+	waitAllReady(r)
+	r.WaitAcknowledged(loads[0], 20)
+	cluster.Servers[1].Kill()
+	waitReason(t, r, "no link to")
+	_, err := r.Master.Promote("--source-is-gone")
+	require.ErrorContains(t, err, "promoted, but nothing was copied for 3384 slots")
 	r.WaitBalanced()
 	requireLoadsKept(t, r, loads)
 }
@@ -181,5 +204,5 @@ func fromClusterWithAWrongNumber(t *testing.T) {
 		p.WaitState("master")
 	}
 	_, err := r.Master.Promote()
-	require.ErrorContains(t, err, "follows no external master, so the keys of one would be missing")
+	require.ErrorContains(t, err, "have not copied each slot exactly once")
 }

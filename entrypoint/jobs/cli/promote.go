@@ -3,6 +3,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -11,10 +12,10 @@ import (
 	"net"
 	"slices"
 	"strconv"
-	"strings"
 	"sync"
 	"time"
 
+	"github.com/helm-valkey/helm-valkey/entrypoint/cluster/slot"
 	"github.com/helm-valkey/helm-valkey/entrypoint/exit"
 	"github.com/helm-valkey/helm-valkey/entrypoint/migrate"
 	"github.com/helm-valkey/helm-valkey/entrypoint/peer"
@@ -79,34 +80,27 @@ func (p promotion) run(ctx context.Context, order migrate.Order) error {
 	if err := ask(ctx, client, all); err != nil {
 		return err
 	}
-	all, pending, err := p.plan(all, order)
-	if err != nil {
-		return err
+	followers := slices.DeleteFunc(slices.Clone(all), func(f *follower) bool { return f.status.Source == "" && !f.status.Copies })
+	if len(followers) == 0 {
+		return errors.New("this release follows no external master: it has its own master, " + all[0].status.Leader)
 	}
-	if len(pending) > 0 {
-		if err := p.cutOver(ctx, client, pending, len(all)); err != nil {
-			return err
+	err = p.cutOver(ctx, client, followers, order)
+	for _, f := range followers {
+		if !f.status.Copies {
+			p.explain(ctx, f)
 		}
 	}
-	for _, f := range all {
-		if e := p.settings.External; f.order.Fence == migrate.FenceSource && migrate.ParseOrigin(f.status.Source).Address == e.Address {
-			p.explainFence(ctx, migrate.At(p.settings, f.shard))
-		}
+	if err == nil {
+		fmt.Fprintln(p.stdout, "take externalMaster out of the values with the next upgrade")
 	}
-	fmt.Fprintln(p.stdout, "take externalMaster out of the values with the next upgrade")
-	return nil
+	return err
 }
 
-// firstPods returns the first pod of each shard that may follow an external master.
+// firstPods returns the first pod of each shard.
 func (p promotion) firstPods(ctx context.Context) (all []*follower, err error) {
 	shards, err := peer.Shards(p.settings.Peers.File)
-	if err != nil {
-		return nil, fmt.Errorf("read the list of shards: %w", err)
-	}
-	if e := p.settings.External; e.Address != "" && len(shards) < e.Shards {
-		return nil, fmt.Errorf("the release has %d shards for %d external masters: set cluster.shards to %[2]d or more", len(shards), e.Shards)
-	} else if e.Address != "" {
-		shards = shards[:e.Shards]
+	if err != nil || len(shards) == 0 {
+		return nil, errors.Join(errors.New("can't read the list of shards"), err)
 	}
 	for _, shard := range shards {
 		found := peer.Directory{HostsFile: p.settings.Peers.HostsFile}.Lookup(ctx, shard.Hosts[0])
@@ -118,77 +112,105 @@ func (p promotion) firstPods(ctx context.Context) (all []*follower, err error) {
 	return all, nil
 }
 
-// plan returns the pods that have to do with an external master, and those among them that still follow it, with their orders.
-func (p promotion) plan(asked []*follower, order migrate.Order) (all, pending []*follower, err error) {
-	someGone := slices.ContainsFunc(asked, func(f *follower) bool { return f.status.Gone })
-	for i, f := range asked {
-		switch s := f.status; {
-		case s.Copies:
-			fmt.Fprintf(p.stdout, "%s follows %s, %d bytes behind; promoting it\n", s.Pod, s.Source, s.Lag)
-			f.order, pending = order, append(pending, f)
-			if order.Fence == migrate.FenceGone && someGone && !s.Gone {
-				f.order.Fence = migrate.FenceSource // the rest of that cluster still has clients
-			}
-		case s.Source != "":
+// plan gives orders to the pods that are not promoted yet, and returns these.
+func (p promotion) plan(all []*follower, order migrate.Order) (pending []*follower) {
+	someGone := slices.ContainsFunc(all, func(f *follower) bool { return f.status.Gone })
+	for _, f := range all {
+		s := f.status
+		if !s.Copies {
 			fmt.Fprintf(p.stdout, "already promoted: %s is master, and %s is not followed any more\n", s.Leader, s.Source)
-		case i == 0:
-			return nil, nil, errors.New("this release follows no external master: it has its own master, " + s.Leader)
-		case p.settings.External.Address != "":
-			return nil, nil, fmt.Errorf("%s follows no external master, so the keys of one would be missing: uninstall this release, delete its volumes, and install it again", f.shard)
-		default:
 			continue
 		}
-		all = append(all, f)
+		fmt.Fprintf(p.stdout, "%s follows %s, %d bytes behind; promoting it\n", s.Pod, s.Source, s.Lag)
+		f.order, pending = order, append(pending, f)
+		if order.Fence == migrate.FenceGone && someGone && !s.Gone {
+			f.order.Fence = migrate.FenceRest // it may still have clients
+		}
 	}
-	return all, pending, nil
+	return pending
 }
 
-// cutOver promotes the pending pods, of a total. A promotion can't be undone, so none begins unless all can.
-func (p promotion) cutOver(ctx context.Context, client *peer.Client, pending []*follower, total int) error {
-	var began time.Time
-	for _, dryRun := range []bool{true, false} {
-		for _, f := range pending {
-			f.order.DryRun = dryRun
-		}
-		if began = time.Now(); dryRun && len(pending) == 1 {
-			continue
-		}
-		if err := ask(ctx, client, pending); err != nil {
-			return fmt.Errorf("it is not known whether the release was promoted: run the command again: %w", err)
-		}
-		if err := failures(pending, total); err != nil {
+// cutOver promotes the pods that still follow. A promotion can't be undone, so shards first check that all of them are in sync.
+func (p promotion) cutOver(ctx context.Context, client *peer.Client, all []*follower, order migrate.Order) error {
+	pending := p.plan(all, order)
+	if len(pending) == 0 {
+		return nil
+	}
+	missing := 0
+	if p.settings.Sharded() {
+		setDryRun(pending, true)
+		if err := cmp.Or(ask(ctx, client, pending), failures(all)); err != nil {
 			return err
 		}
+		var overlap bool
+		if missing, overlap = coverage(all); overlap || missing == slot.Count || missing > 0 && order.Fence != migrate.FenceGone {
+			return notPromoted(all, " the shards have not copied each slot exactly once. Check externalMaster.shards, and the status of the pods")
+		}
+		setDryRun(pending, false)
+	}
+	began := time.Now()
+	if err := ask(ctx, client, pending); err != nil {
+		return fmt.Errorf("it is not known whether the release was promoted: run the command again: %w", err)
+	}
+	if err := failures(all); err != nil {
+		return err
 	}
 	for _, f := range pending {
 		fmt.Fprintf(p.stdout, "promoted: %s is master (%s)\n", f.status.Leader, time.Since(began).Round(time.Millisecond))
 	}
+	if missing > 0 {
+		return fmt.Errorf("promoted, but nothing was copied for %d slots: if they had keys, these are lost", missing)
+	}
 	return nil
 }
 
-// failures returns what went wrong in the last orders, and how far the release has come.
-func failures(asked []*follower, total int) error {
-	var problems []string
-	promoted := total
-	for _, f := range asked {
-		if f.status.Copies {
-			promoted--
-		}
-		if f.status.Error != "" && total > 1 {
-			problems = append(problems, "\n  "+f.shard+": "+f.status.Error)
-		} else if f.status.Error != "" {
-			problems = append(problems, " "+f.status.Error)
+func setDryRun(pods []*follower, dryRun bool) {
+	for _, f := range pods {
+		f.order.DryRun = dryRun
+	}
+}
+
+// coverage returns how many slots no shard has copied, and whether two shards have the same slot. An empty shard counts only if its
+// old master can confirm that.
+func coverage(all []*follower) (missing int, overlap bool) {
+	var claimed, copied slot.Set
+	for _, f := range all {
+		slots := migrate.ParseOrigin(f.status.Source).Slots
+		overlap = overlap || claimed.And(slots) != slot.Set{}
+		if claimed = claimed.Or(slots); !f.status.Empty || f.order.Fence != migrate.FenceGone {
+			copied = copied.Or(slots)
 		}
 	}
-	switch text := strings.Join(problems, ""); {
-	case text == "":
+	return slot.Count - copied.Len(), overlap
+}
+
+// failures returns what went wrong in the last orders.
+func failures(all []*follower) error {
+	text := ""
+	for _, f := range all {
+		if f.status.Error != "" && len(all) > 1 {
+			text += "\n  " + f.shard + ": " + f.status.Error
+		} else if f.status.Error != "" {
+			text += " " + f.status.Error
+		}
+	}
+	if text == "" {
 		return nil
-	case promoted == 0:
-		return errors.New("not promoted:" + text)
-	case promoted < total:
-		return fmt.Errorf("only %d of %d shards are promoted. Their old masters refuse writes, so run the command again soon:%s", promoted, total, text)
+	}
+	return notPromoted(all, text)
+}
+
+// notPromoted returns an error that says how far the release has come.
+func notPromoted(all []*follower, reason string) error {
+	promoted := len(slices.DeleteFunc(slices.Clone(all), func(f *follower) bool { return f.status.Copies }))
+	switch promoted {
+	case 0:
+		return errors.New("not promoted:" + reason)
+	case len(all):
+		return errors.New("promoted, but there is no master yet:" + reason)
 	default:
-		return errors.New("promoted, but there is no master yet:" + text)
+		return fmt.Errorf("only %d of %d shards are promoted:%s\nRun the command again soon. "+
+			"Don't delete any volume if clients have written to this release: the old masters don't have these writes", promoted, len(all), reason)
 	}
 }
 
@@ -224,8 +246,15 @@ func thisPod(s settings.Settings) (client *peer.Client, host string, err error) 
 	return peer.NewClient(peer.NewKey(s.ClusterID, s.Key.Values), number), host, nil
 }
 
-// explainFence prints the state of an old server.
-func (p promotion) explainFence(ctx context.Context, source *migrate.Source) {
+// explain prints the state of the old master of a promoted pod.
+func (p promotion) explain(ctx context.Context, f *follower) {
+	if f.order.Fence == migrate.FenceGone {
+		fmt.Fprintf(p.stdout, "if %s comes back, it accepts writes that this release does not get\n", f.status.Source)
+	}
+	if f.order.Fence == migrate.FenceGone || f.order.Fence == migrate.FenceNone || migrate.ParseOrigin(f.status.Source).Address != p.settings.External.Address {
+		return
+	}
+	source := migrate.At(p.settings, f.shard)
 	defer source.Close()
 	state, err := source.Status(ctx)
 	fenced := 0

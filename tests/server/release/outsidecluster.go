@@ -3,7 +3,11 @@
 package release
 
 import (
+	"context"
 	"fmt"
+	"io"
+	"math/rand/v2"
+	"net"
 	"strconv"
 	"strings"
 
@@ -12,9 +16,16 @@ import (
 	"github.com/helm-valkey/helm-valkey/entrypoint/cluster/slot"
 )
 
-// RunOutsideCluster starts a cluster that belongs to no release, and has the release follow it. Each master serves some ranges of
-// slots, such as "0-99 200-299". The last server is a replica of the first master, and the one that the values name.
-func (r *Release) RunOutsideCluster(engine Engine, password, configuration string, masters ...string) []*Outside {
+// OutsideCluster is a cluster that belongs to no release.
+type OutsideCluster struct {
+	Servers []*Outside // the masters, and then a replica of the first one
+	// Service is at 10.0.0.1, and leads to any of the servers.
+	Service net.Listener
+}
+
+// RunOutsideCluster starts a cluster, and has the release follow its Service at a port. Each master serves some ranges of
+// slots, such as "0-99 200-299".
+func (r *Release) RunOutsideCluster(engine Engine, port, password, configuration string, masters ...string) OutsideCluster {
 	r.TB.Helper()
 	var all []*Outside
 	for i := range len(masters) + 1 {
@@ -44,14 +55,43 @@ func (r *Release) RunOutsideCluster(engine Engine, password, configuration strin
 		_, err := replica.Try("CLUSTER", "REPLICATE", all[0].ID())
 		return err
 	})
-	r.Follow(replica)
+	service := r.balance(port, all)
+	r.FollowAddress(service.Addr().String(), password)
 	for shard := range len(masters) {
 		for _, p := range r.Shard(shard) {
 			p.Env["EXTERNAL_MASTER"], p.Env["EXTERNAL_PASSWORD_FILE"] = r.Master.Env["EXTERNAL_MASTER"], r.Master.Env["EXTERNAL_PASSWORD_FILE"]
 			p.Env["EXTERNAL_SHARDS"] = strconv.Itoa(len(masters))
 		}
 	}
-	return all
+	return OutsideCluster{all, service}
+}
+
+func (r *Release) balance(port string, servers []*Outside) (service net.Listener) {
+	require.NoError(r.TB, r.AsClient(func() (err error) {
+		service, err = net.Listen("tcp", net.JoinHostPort("10.0.0.1", port))
+		return err
+	}))
+	r.TB.Cleanup(func() { service.Close() })
+	go func() {
+		for {
+			client, err := service.Accept()
+			if err != nil {
+				return
+			}
+			server, err := r.Dial(context.Background(), net.JoinHostPort(servers[rand.IntN(len(servers))].ip, port))
+			if err != nil {
+				client.Close()
+				continue
+			}
+			for _, ends := range [][2]net.Conn{{client, server}, {server, client}} {
+				go func() {
+					_, _ = io.Copy(ends[0], ends[1]) // either end may close
+					ends[0].Close()
+				}()
+			}
+		}
+	}()
+	return service
 }
 
 // ID returns the id of the server in its cluster.
