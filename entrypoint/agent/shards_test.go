@@ -49,7 +49,7 @@ func TestShardsDelayNobody(t *testing.T) {
 	defer close(a.ended)
 	reports := make(chan struct{})
 	a.shards.pollers = map[string]*shardPoller{"gone": {cancel: func() { close(reports) }}}
-	go a.shards.update(t.Context(), a, nil)
+	go a.shards.update(t.Context(), a, nil, peer.NotGrowing)
 	<-reports
 	answered := make(chan struct{})
 	go func() {
