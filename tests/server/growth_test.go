@@ -205,7 +205,8 @@ func disturbGrowth(t *testing.T, rng *rand.Rand) {
 	load := r.LoadWith(options)
 	g := r.Prepare()
 	all := slices.Concat(g.Old, g.New)
-	target, fault, moment := all[rng.IntN(5)], rng.IntN(3), rng.IntN(4)
+	target := all[max(0, rng.IntN(8)-3)] // the master in half of all runs, or another pod that has the data
+	fault, moment := rng.IntN(3), rng.IntN(4)
 	removed := false // the old pods are not replaced any more
 	at := func(now int) {
 		if now != moment {
