@@ -79,10 +79,35 @@ func (s Source) Move(ctx context.Context, move cluster.Move) error {
 	if s.Atomic && !move.Open {
 		return l.moveAtOnce(ctx, move)
 	}
+	if err := l.checkOwner(ctx, move); err != nil {
+		return err
+	}
 	if err := l.raiseEpoch(ctx); err != nil {
 		return err
 	}
 	return s.moveEach(ctx, move)
+}
+
+// checkOwner makes sure that the other server knows an owner of the slots, or it would refuse their keys. It learns that from
+// the cluster, except for slots that it is importing.
+func (l link) checkOwner(ctx context.Context, move cluster.Move) error {
+	nodes, err := l.target.Do(ctx, "CLUSTER", "NODES")
+	if err != nil {
+		return err
+	}
+	view, err := cluster.ParseView(nodes.Str)
+	unknown := move.Slots.Without(view.Owned())
+	switch {
+	case err != nil, unknown.Len() == 0:
+		return err
+	case !move.Open:
+		return fmt.Errorf("move slots: the other server does not know the owner of %d slots yet", unknown.Len())
+	}
+	id, err := l.source.Do(ctx, "CLUSTER", "MYID")
+	if err == nil {
+		_, err = l.target.Do(ctx, "CLUSTER", "SETSLOT", unknown.String(), "NODE", id.Str)
+	}
+	return err
 }
 
 // copyFunctions copies functions to a new shard, because clients call them in every shard.
