@@ -74,7 +74,7 @@ dependencies:
 	stdout, stderr, code := execute("", "migrate", values)
 	require.Equal(t, Clean, code, stderr)
 	require.Contains(t, stderr, "values for valkey-io/valkey-helm before 1.0")
-	require.Contains(t, stderr, "Add this chart to Chart.yaml, and put these values below its name, valkey. Keep the old values below redis")
+	require.Contains(t, stderr, "Add this chart to Chart.yaml, and put these values below its name or alias. Keep the old values below redis")
 	require.Contains(t, stdout, "  architecture: standalone\n")
 	require.Contains(t, stdout, "\n  enabled: false\n")
 }

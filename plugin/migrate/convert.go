@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+	helmyaml "sigs.k8s.io/yaml"
 
 	"github.com/helm-valkey/helm-valkey/plugin/manifest"
 	"github.com/helm-valkey/helm-valkey/plugin/values"
@@ -361,12 +362,21 @@ func environment(in input) result {
 	return result{value: entries}
 }
 
-// mapping refuses templates in the place of an affinity.
+// mapping is for an affinity that may be written as a text. It refuses templates.
 func mapping(in input) result {
 	if _, ok := in.value.(map[string]any); ok {
 		return selectors(in)
 	}
-	return result{absent: "it is a template: write the mapping that it renders"}
+	var table map[string]any
+	if templateUseOf(in.value) != noTemplate || helmyaml.Unmarshal([]byte(values.Text(in.value)), &table) != nil {
+		return result{absent: "it is a template. Write out the result"}
+	}
+	in.value = table
+	r := selectors(in)
+	if r.same {
+		r.same, r.value = false, cloned(table)
+	}
+	return r
 }
 
 // alone is for values that valkey-helm reads without replicas only.

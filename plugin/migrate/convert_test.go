@@ -88,6 +88,7 @@ func TestConversions(t *testing.T) {
 		{"a master outside that is off", "bitnami-redis", "replica: {externalMaster: {enabled: false, host: h}}", "externalMaster", nil},
 		{"readiness stays", "valkey-helm-0", "readinessProbe: {enabled: false}", "master.readinessProbe", nil},
 		{"a mapping as a template", "redis-ha", "affinity: '{{ x }}'", "master.affinity", nil},
+		{"a mapping as a text", "redis-ha", "affinity: 'nodeAffinity: {a: b}'", "master.affinity.nodeAffinity.a", "b"},
 		{"a merge key at the top", "bitnami-redis", "x: &d {architecture: standalone}\n<<: *d\n", "architecture", "standalone"},
 		{"flags with a number and without a word", "bitnami-redis", "master: {extraFlags: [--maxmemory, 1000000, --save, '']}", "master.configuration", "maxmemory 1000000\nsave \"\"\n"},
 		{"variables without a word", "valkey-helm-0", "env: {A: '', B: null, C: 1000000}", "master.extraEnvVars", []any{

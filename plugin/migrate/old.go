@@ -132,7 +132,7 @@ func (old oldRelease) steps(now options, section *values.Section) []string {
 	switch {
 	case section == nil:
 	case section.Key != "": // Helm passes on only what is below the name or alias of a dependency
-		all = append(all, fmt.Sprintf("Add this chart to Chart.yaml, and put these values below its name, valkey. Keep the old values below %s until the data is moved.", section.Key))
+		all = append(all, fmt.Sprintf("Add this chart to Chart.yaml, and put these values below its name or alias. Keep the old values below %s until the data is moved.", section.Key))
 	default:
 		all = append(all, "Give this manifest a new release name, and point it to this chart. Keep the old manifest until the data is moved.")
 	}
