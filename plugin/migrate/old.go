@@ -151,7 +151,7 @@ func (old oldRelease) steps(now options, section *values.Section) []string {
 
 func (old oldRelease) copyStep(now options) string {
 	if old.sharded {
-		return "Copy the data: " + guide + "#clusters"
+		return fmt.Sprintf("Copy the data from %s (%d shards) with externalMaster: %s#clusters", old.fullname, now.count("cluster.shards", 3), guide)
 	}
 	host, chapter := fmt.Sprintf("%s%s-N.%[1]s%[3]s (the master's pod)", old.fullname, old.Pod, old.Headless), "#move-the-data"
 	if masters := suffixes(old.services(), "master"); len(masters) > 0 {

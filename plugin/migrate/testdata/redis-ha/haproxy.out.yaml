@@ -14,6 +14,8 @@ replica:
       # enabled: true
       valkey: 6380
   resources: {limits: {memory: 2Gi}}
+  affinity:
+    podAntiAffinity: {}
   pdb:
     maxUnavailable: 1
   topologySpreadConstraints:
@@ -31,16 +33,14 @@ sentinel:
   downAfterMilliseconds: 8000
   # sentinel.config.parallel-syncs: Sentinel takes no configuration of its own
   # parallel-syncs: 2
+  affinity:
+    podAntiAffinity: {}
   topologySpreadConstraints:
     - maxSkew: 2
       topologyKey: topology.kubernetes.io/zone
       whenUnsatisfiable: ScheduleAnyway
   # Added: the old chart had Sentinels. Turn this off if no client asks them
   enabled: true
-# LOST: affinity: pods on different nodes or in different zones: it is a template: write
-# the mapping that it renders
-# affinity: |
-#   podAntiAffinity: {}
 auth:
   enabled: true
   existingSecret: redis
@@ -56,6 +56,8 @@ master:
     # it again when that is uninstalled
     # loadBalancerIP: 10.0.0.7
   resources: {limits: {memory: 2Gi}}
+  affinity:
+    podAntiAffinity: {}
   pdb:
     maxUnavailable: 1
   topologySpreadConstraints:
