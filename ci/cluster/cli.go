@@ -20,16 +20,18 @@ import (
 
 const usage = `usage: cluster COMMAND
 
-  build                  build the components into the cache
+  build                  download or build its programs into the cache
   up                     start the cluster, or do nothing when it is up and healthy
   down                   end it and remove everything of it, whatever state it is in
   status                 say what runs and whether it is healthy
   load TAR…              import images on every node
   cut NODE               take a node off the network; what runs on it keeps running
   heal NODE              put it back
-  nsenter NODE -- CMD…   run a command in a node's network, where Services' addresses work.
-                         Names do not resolve there; the cluster's DNS is the first address of
-                         the network that status prints, on port 53.
+  names NAMESPACE        write the names of its Services into /etc/hosts, until down
+  nsenter NODE -- CMD…   run a command in a node's network
+
+The addresses of pods and Services work from this machine; those of Services go through node1. The
+cluster's DNS, whose address status prints, knows all names.
 
 The kubeconfig is ` + layout.State + `/kubeconfig, the logs are in ` + layout.State + `/logs,
 and ` + layout.State + `/bin/cluster is this program, for those who must send nsenter's command
@@ -88,6 +90,8 @@ func dispatch(ctx context.Context, args []string, out io.Writer) error {
 		return c.status(ctx)
 	case name == "load" && len(rest) > 0:
 		return c.load(ctx, rest)
+	case name == "names" && len(rest) == 1:
+		return locked(func() error { return names(ctx, rest[0]) })
 	case (name == "cut" || name == "heal") && len(rest) == 1:
 		return c.plug(ctx, name, rest[0])
 	case name == "nsenter" && len(rest) > 2 && rest[1] == "--":

@@ -3,7 +3,6 @@ package main
 import (
 	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -36,7 +35,7 @@ func (c commands) down(ctx context.Context) error {
 	for _, n := range layout.All() {
 		failed = append(failed, node.RemoveGroups(n.Namespace()))
 	}
-	failed = append(failed, unmount(), network.Down(ctx))
+	failed = append(failed, unmount(), publishNames(hostsFile, nil), network.Down(ctx))
 	if err := errors.Join(failed...); err != nil {
 		// The records stay, so that the next attempt finds what this one did not end.
 		return errors.Join(err, unreadable)
@@ -86,19 +85,14 @@ func isShim(line []byte) bool {
 // removeSockets removes the shims' sockets. They are not in the runtimes' folders but in one that every
 // containerd of the machine uses, so each is looked up in the notes that the runtimes keep.
 func removeSockets(run string) error {
-	notes, err := filepath.Glob(run + "/*/io.containerd.runtime.v2.task/k8s.io/*/bootstrap.json")
+	notes, err := filepath.Glob(run + "/*/io.containerd.runtime.v2.task/k8s.io/*/address")
 	if err != nil {
 		return err
 	}
 	var failed []error
 	for _, file := range notes {
-		var note struct{ Address string }
-		text, err := os.ReadFile(file)
-		if err != nil || json.Unmarshal(text, &note) != nil {
-			// Cut short by the end of its writer: then there is no shim yet.
-			continue
-		}
-		socket, ok := strings.CutPrefix(note.Address, "unix://")
+		text, _ := os.ReadFile(file) // without a note there is no shim yet
+		socket, ok := strings.CutPrefix(string(text), "unix://")
 		if !ok {
 			continue
 		}
@@ -171,6 +165,8 @@ func removeTraces() error {
 		failed = append(failed, err)
 		for _, f := range notes {
 			failed = append(failed, os.Remove(f))
+			pod := strings.TrimSuffix(strings.TrimPrefix(filepath.Base(f), n.CNI()+"-"), "-eth0")
+			failed = append(failed, os.RemoveAll(filepath.Join(filepath.Dir(f), "cni-loopback-"+pod+"-lo")))
 		}
 	}
 	links, err := filepath.Glob("/var/log/containers/*.log")

@@ -50,9 +50,9 @@ func TestRemoveSockets(t *testing.T) {
 	bundles := filepath.Join(run, "node1/io.containerd.runtime.v2.task/k8s.io")
 	for file, text := range map[string]string{
 		ours: "", foreign: "",
-		filepath.Join(bundles, "a/bootstrap.json"): `{"version":3,"address":"unix://` + ours + `"}`,
-		filepath.Join(bundles, "b/bootstrap.json"): `{"vers`,
-		filepath.Join(bundles, "c/bootstrap.json"): `{"version":3,"address":"unix://` + shared + `/gone"}`,
+		filepath.Join(bundles, "a/address"): "unix://" + ours,
+		filepath.Join(bundles, "b/address"): "",
+		filepath.Join(bundles, "c/address"): "unix://" + shared + "/gone",
 	} {
 		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
 			t.Fatal(err)

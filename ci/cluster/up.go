@@ -46,6 +46,9 @@ func (c commands) up(ctx context.Context) error {
 			return err
 		}
 	}
+	if err := network.Conflict(); err != nil {
+		return err
+	}
 	if err := c.start(ctx); err != nil {
 		return fmt.Errorf("%w\n(what was started stays for a look at %s; `down` removes it)", err, layout.Path("logs"))
 	}

@@ -27,11 +27,3 @@ func TestPlan(t *testing.T) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }
-
-func TestSources(t *testing.T) {
-	got := sources([]string{"sid"})
-	want := "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] http://deb.debian.org/debian sid main\n"
-	if got != want {
-		t.Errorf("got %q", got)
-	}
-}

@@ -94,7 +94,17 @@ func unpackEngines(ctx context.Context, out io.Writer, dir cache.Dir, wanted []s
 		}))
 	}
 	markNewest(now.Engines)
-	return errors.Join(append(failed, now.write(dir))...)
+	return errors.Join(append(failed, now.write(dir), now.linkClient(dir))...)
+}
+
+// linkClient puts the newest valkey-cli among the cache's programs, for people.
+func (r record) linkClient(dir cache.Dir) error {
+	i := slices.IndexFunc(r.Engines, func(e engine) bool { return e.Engine == "valkey" && e.Newest })
+	if i < 0 {
+		return nil
+	}
+	script := fmt.Sprintf("#!/bin/sh\nexec \"${0%%/*}/../engines/%s/cli\" \"$@\"\n", r.Engines[i].Name)
+	return os.WriteFile(dir.Bin("valkey-cli"), []byte(script), 0o755)
 }
 
 // others returns the engines that are still whole and not of the sources that are wanted.
@@ -152,11 +162,7 @@ func (s source) unpack(ctx context.Context, dir cache.Dir) (engine, error) {
 		return engine{}, err
 	}
 	defer os.RemoveAll(tmp)
-	a, err := newAPT(filepath.Join(tmp, "apt"), s.suites)
-	if err != nil {
-		return engine{}, err
-	}
-	debs, err := a.debs(ctx, s.suites[0], s.pkg)
+	debs, err := s.download(ctx, filepath.Join(tmp, "apt"))
 	if err != nil {
 		return engine{}, err
 	}

@@ -4,9 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
+	"strings"
 	"time"
 
 	"github.com/helm-valkey/helm-valkey/ci/internal/command"
@@ -87,12 +90,27 @@ func e2e(timeout time.Duration, flags ...string) func(*suite, context.Context) e
 	return func(s *suite, ctx context.Context) error {
 		return s.onCluster(ctx, func(env []string) error {
 			// The first command of the README, which installs a release beside those of the tests.
-			if err := s.count("make up", command.Helper(ctx, s.out, "./up")); err != nil {
+			if err := s.count("make up", s.firstSteps(ctx)); err != nil {
 				return err
 			}
 			return s.goTest(ctx, "tests", env, append(flags, "-tags", "e2e", "-timeout", timeout.String(), "./e2e/...")...)
 		})
 	}
+}
+
+// firstSteps runs make up, and pastes the commands that it ends with into a shell.
+func (s *suite) firstSteps(ctx context.Context) error {
+	var said strings.Builder
+	if err := command.Helper(ctx, io.MultiWriter(s.out, &said), "./up"); err != nil {
+		return err
+	}
+	_, advice, _ := strings.Cut(said.String(), "\nPaste this")
+	commands := regexp.MustCompile(`(?m)^  .*\n`).FindAllString(advice, -1)
+	got, err := command.Run(ctx, "bash", "-ec", strings.Join(commands, ""))
+	if err == nil && !regexp.MustCompile(`(?s)^OK\nhello\n.*\n\d+ from master [\d.]+\n$`).MatchString(got) {
+		err = fmt.Errorf("its commands printed:\n%s", got)
+	}
+	return err
 }
 
 // long runs every case of the tests of which other stages run a choice.

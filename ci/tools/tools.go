@@ -101,20 +101,16 @@ func build(ctx context.Context, out io.Writer, wanted []tool) error {
 	}
 	steps := progress.New(out, len(wanted))
 	for _, t := range wanted {
-		file := dir.Bin(t.name)
 		recipe, err := t.recipe(strings.TrimSpace(compiler))
 		if err != nil {
 			return err
 		}
 		what := t.name + " " + t.version
-		if cache.Current(file, recipe) {
+		if dir.Has([]string{t.name}, recipe) {
 			steps.Skip(what, "built already")
 			continue
 		}
-		if err := steps.Step("build "+what, func() error { return t.install(ctx, file) }); err != nil {
-			return err
-		}
-		if err := cache.Stamp(file, recipe); err != nil {
+		if err := steps.Step("build "+what, func() error { return t.install(ctx, dir, recipe) }); err != nil {
 			return err
 		}
 	}
@@ -142,22 +138,17 @@ func (t tool) versioned() string {
 	return strings.TrimSuffix(t.pkg, "/"+filepath.Base(t.pkg)) + " " + t.version
 }
 
-// install builds the program beside its place and moves it there when it is whole, because others may
-// be running the old one.
-func (t tool) install(ctx context.Context, file string) error {
-	tmp, err := os.MkdirTemp(filepath.Dir(file), ".build-")
-	if err != nil {
-		return fmt.Errorf("build %s: %w", t.name, err)
-	}
-	defer os.RemoveAll(tmp)
-	ldflags := strings.Join(append([]string{"-s", "-w"}, t.flags...), " ")
-	c := command.Command{Dir: tmp, Env: []string{"GOBIN=" + tmp, "CGO_ENABLED=0", "GOFLAGS=", "GOWORK=off"}}
-	wanted := t.pkg + "@" + t.version
-	if t.module != "" {
-		c.Dir, wanted = t.module, t.pkg
-	}
-	if _, err := c.Run(ctx, "go", "install", "-trimpath", "-ldflags", ldflags, wanted); err != nil {
-		return err
-	}
-	return os.Rename(filepath.Join(tmp, filepath.Base(t.pkg)), file)
+func (t tool) install(ctx context.Context, dir cache.Dir, recipe string) error {
+	return dir.Install([]string{t.name}, recipe, func(tmp string) (string, error) {
+		ldflags := strings.Join(append([]string{"-s", "-w"}, t.flags...), " ")
+		c := command.Command{Dir: tmp, Env: []string{"GOBIN=" + tmp, "CGO_ENABLED=0", "GOFLAGS=", "GOWORK=off"}}
+		wanted := t.pkg + "@" + t.version
+		if t.module != "" {
+			c.Dir, wanted = t.module, t.pkg
+		}
+		if _, err := c.Run(ctx, "go", "install", "-trimpath", "-ldflags", ldflags, wanted); err != nil {
+			return "", err
+		}
+		return tmp, os.Rename(filepath.Join(tmp, filepath.Base(t.pkg)), filepath.Join(tmp, t.name))
+	})
 }

@@ -15,6 +15,9 @@ func (j *job) down(ctx context.Context) error {
 	if t.stop != nil {
 		return t.stop(ctx)
 	}
+	if err := j.getHelm(ctx); err != nil {
+		return err
+	}
 	return j.step("uninstall "+j.release+" from "+t.name, func() error {
 		if _, err := j.helm(ctx, t, "uninstall", j.release, "--namespace", j.namespace, "--ignore-not-found", "--wait", "--timeout", "5m"); err != nil {
 			return err

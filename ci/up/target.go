@@ -22,8 +22,9 @@ type target struct {
 	start, stop func(ctx context.Context) error
 	// env and flags point Helm at it, kubectlFlags kubectl.
 	env, flags   []string
-	kubectl      string
 	kubectlFlags []string
+	// local says that this machine reaches its Services, with the clients in the cache.
+	local bool
 	// values are set besides the chart's own.
 	values []string
 }
@@ -66,11 +67,11 @@ func has(program string) bool {
 func (j *job) own() target {
 	tag := j.tag()
 	return target{
-		name: "three nodes on this machine", kubectl: j.cache.Bin("kubectl"), env: []string{"KUBECONFIG=" + kubeconfig},
+		name: "three nodes on this machine", local: true, env: []string{"KUBECONFIG=" + kubeconfig},
 		values: []string{"entrypoint.image.tag=" + tag},
 		start: func(ctx context.Context) error {
 			for _, step := range [][]string{
-				{"./deps", "cluster"}, {"./tools", "helm3"}, {"./images", "engines", "newest"}, {"./images", "build", "newest"},
+				{"./deps", "cluster"}, {"./images", "engines", "newest"}, {"./images", "build", "newest"},
 				{"./images", "entrypoint", j.binary(), tag}, {"./cluster", "up"}, // which builds its programs, and has all images of the cache
 			} {
 				if err := j.helper(ctx, step...); err != nil {
@@ -88,13 +89,11 @@ func (j *job) kind(cluster string) target {
 	tag := j.tag()
 	flag := []string{"--context", kindPrefix + cluster}
 	return target{
-		name: "kind", kubectl: "kubectl", kubectlFlags: flag, flags: []string{"--kube-context", kindPrefix + cluster},
+		name: "kind", kubectlFlags: flag, flags: []string{"--kube-context", kindPrefix + cluster},
 		values: []string{"entrypoint.image.tag=" + tag},
 		start: func(ctx context.Context) error {
-			for _, step := range [][]string{{"./tools", "helm3"}, {"./images", "entrypoint", j.binary(), tag}} {
-				if err := j.helper(ctx, step...); err != nil {
-					return err
-				}
+			if err := j.helper(ctx, "./images", "entrypoint", j.binary(), tag); err != nil {
+				return err
 			}
 			return j.step("kind cluster "+cluster, func() error { return j.startKind(ctx, cluster, j.archive(tag)) })
 		},
@@ -123,7 +122,7 @@ func (j *job) startKind(ctx context.Context, cluster, archive string) error {
 // pull it from the registry that the user names, or the published one.
 func (j *job) named() (target, error) {
 	t := target{
-		name: "context " + j.context, kubectl: "kubectl", kubectlFlags: []string{"--context", j.context}, flags: []string{"--kube-context", j.context},
+		name: "context " + j.context, kubectlFlags: []string{"--context", j.context}, flags: []string{"--kube-context", j.context},
 	}
 	if cluster, ok := strings.CutPrefix(j.context, kindPrefix); ok && has("kind") {
 		k := j.kind(cluster)
@@ -138,7 +137,7 @@ func (j *job) named() (target, error) {
 		registry, path, _ := strings.Cut(repository, "/")
 		t.values = []string{"entrypoint.image.registry=" + registry, "entrypoint.image.repository=" + path, "entrypoint.image.tag=" + tag}
 	}
-	t.start = func(ctx context.Context) error { return j.helper(ctx, "./tools", "helm3") }
+	t.start = func(ctx context.Context) error { return nil }
 	return t, nil
 }
 

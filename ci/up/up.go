@@ -12,6 +12,7 @@ import (
 
 	"github.com/helm-valkey/helm-valkey/ci/internal/cache"
 	"github.com/helm-valkey/helm-valkey/ci/internal/command"
+	"github.com/helm-valkey/helm-valkey/ci/internal/conda"
 	"github.com/helm-valkey/helm-valkey/ci/internal/progress"
 )
 
@@ -19,9 +20,9 @@ import (
 type job struct {
 	context, image, namespace, release string
 
-	root  string
-	cache cache.Dir
-	out   io.Writer
+	root, helmPath string
+	cache          cache.Dir
+	out            io.Writer
 }
 
 func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
@@ -75,12 +76,20 @@ func (j *job) up(ctx context.Context) error {
 		return err
 	}
 	fmt.Fprintf(j.out, "Kubernetes: %s\n", t.name)
+	if err := j.getHelm(ctx); err != nil {
+		return err
+	}
 	// The cluster's own part prints its progress itself: it is the long one.
 	if err := t.start(ctx); err != nil {
 		return err
 	}
 	if err := j.install(ctx, t); err != nil {
 		return err
+	}
+	if t.local {
+		if err := j.step("write the names of its Services into /etc/hosts", func() error { return j.helper(ctx, "./cluster", "names", j.namespace) }); err != nil {
+			return err
+		}
 	}
 	fmt.Fprintf(j.out, "\nUp after %s.\n\n", progress.Seconds(time.Since(began)))
 	j.tell(t)
@@ -98,6 +107,19 @@ func (j *job) build(ctx context.Context) error {
 }
 
 func (j *job) binary() string { return filepath.Join(j.root, "bin", "entrypoint") }
+
+// getHelm provides Helm. A download is minutes faster than building the one that the tests use.
+func (j *job) getHelm(ctx context.Context) error {
+	if !conda.Supported() {
+		j.helmPath = j.cache.Bin("helm3")
+		return j.helper(ctx, "./tools", "helm3")
+	}
+	j.helmPath = j.cache.Bin("helm")
+	if p := conda.Helm(); !p.Current(j.cache) {
+		return j.step("download "+p.File+" from conda-forge", func() error { return p.Install(ctx, j.cache) })
+	}
+	return nil
+}
 
 // helper runs another command of this module with its output shown.
 func (j *job) helper(ctx context.Context, args ...string) error {
@@ -126,7 +148,7 @@ func (j *job) install(ctx context.Context, t target) error {
 
 // kubectl runs it in the release's namespace.
 func (j *job) kubectl(ctx context.Context, t target, args ...string) (string, error) {
-	return command.Command{Env: t.env}.Run(ctx, t.kubectl, append(append([]string{"--namespace", j.namespace}, t.kubectlFlags...), args...)...)
+	return command.Command{Env: t.env}.Run(ctx, "kubectl", append(append([]string{"--namespace", j.namespace}, t.kubectlFlags...), args...)...)
 }
 
 // name is the one that the chart gives the release's objects.
@@ -138,25 +160,32 @@ func (j *job) name() string {
 }
 
 func (j *job) helm(ctx context.Context, t target, args ...string) (string, error) {
-	return command.Command{Env: t.env}.Run(ctx, j.cache.Bin("helm3"), append(args, t.flags...)...)
+	return command.Command{Env: t.env}.Run(ctx, j.helmPath, append(args, t.flags...)...)
 }
 
+// tell prints commands to paste.
 func (j *job) tell(t target) {
-	kubectl := strings.Join(append([]string{t.kubectl}, t.kubectlFlags...), " ")
+	kubectl := strings.Join(append(append([]string{"kubectl"}, t.kubectlFlags...), "-n", j.namespace), " ")
+	fmt.Fprint(j.out, "Paste this to write a value and read it:\n\n")
 	for _, env := range t.env {
 		fmt.Fprintf(j.out, "  export %s\n", env)
 	}
-	fmt.Fprintf(j.out, `  write to   %[2]s-master.%[3]s.svc:6379
-  read from  %[2]s-replica.%[3]s.svc:6379
-  password   %[1]s -n %[3]s get secret %[2]s -o jsonpath='{.data.valkey-password}' | base64 -d
+	client := fmt.Sprintf(`%s exec %s-replica-0 -- valkey-cli --no-auth-warning -a "$REDISCLI_AUTH"`, kubectl, j.name())
+	if t.local {
+		fmt.Fprintf(j.out, "  export PATH=\"%s:$PATH\"\n", j.cache.Bin(""))
+		client = "valkey-cli"
+	}
+	fmt.Fprintf(j.out, `  export REDISCLI_AUTH="$(%[1]s get secret %[2]s -o jsonpath='{.data.valkey-password}' | base64 -d)"
+  cli() { %[3]s -h %[2]s-master.%[4]s.svc "$@"; }
+  cli set greeting hello && cli get greeting
 
-Try next:
-  %[1]s -n %[3]s get pods
-  %[1]s -n %[3]s port-forward svc/%[2]s-master 6379:6379
-  %[1]s -n %[3]s port-forward pod/%[2]s-master-0 9121:9121, then curl localhost:9121/status
-  %[1]s -n %[3]s delete pod %[2]s-master-0, and see that nothing is lost
-  %[4]s
-`, kubectl, j.name(), j.namespace, j.undo())
+Then this, to see a failover. The master's server ends without warning, and a client goes on counting:
+
+  (sleep 2; cli shutdown nosave now) &
+  for i in $(seq 15); do echo "$(cli incr counter) from master $(cli config get replica-announce-ip | tail -1)"; sleep 0.3; done
+
+To remove everything: %[5]s
+`, kubectl, j.name(), client, j.namespace, j.undo())
 }
 
 // undo is the command that removes what this one made.

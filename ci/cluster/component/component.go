@@ -1,4 +1,5 @@
-// Package component builds the cluster's programs, from pinned modules, into the cache.
+// Package component puts the cluster's programs into the cache. It compiles only what neither Debian
+// nor conda-forge has built.
 package component
 
 import (
@@ -8,53 +9,66 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path"
 	"path/filepath"
+	"slices"
 	"strings"
+	"sync"
 
+	"github.com/helm-valkey/helm-valkey/ci/internal/apt"
 	"github.com/helm-valkey/helm-valkey/ci/internal/archive"
 	"github.com/helm-valkey/helm-valkey/ci/internal/cache"
 	"github.com/helm-valkey/helm-valkey/ci/internal/command"
+	"github.com/helm-valkey/helm-valkey/ci/internal/conda"
 	"github.com/helm-valkey/helm-valkey/ci/internal/progress"
 
 	"github.com/helm-valkey/helm-valkey/ci/cluster/layout"
 )
 
-// kubernetes is the version that the programs say they are. go.mod decides which they really are.
-const kubernetes = "v1.36.3"
-
-// component is one program.
-type component struct {
-	name string
-	// module is the folder, below the module ci, of the module that pins it.
-	module string
-	pkg    string
-	flags  string
+// source provides some programs.
+type source interface {
+	Current(cache.Dir) bool
+	Install(context.Context, cache.Dir) error
 }
 
-func components() []component {
-	const (
-		main       = "cluster/components"
-		containerd = "cluster/components/containerd"
-		version    = "-X k8s.io/component-base/version.gitVersion=" + kubernetes + " -X k8s.io/client-go/pkg/version.gitVersion=" + kubernetes
-	)
+type component struct {
+	what string
+	source
+}
+
+func components(root, compiler string) []component {
+	module := filepath.Join(root, "cluster", "components")
 	all := []component{
-		{name: "etcd", module: main, pkg: "go.etcd.io/etcd/server/v3"},
-		{name: "coredns", module: main, pkg: "./coredns"},
-		{name: "pause", module: ".", pkg: "./cluster/pause"},
+		// A released suite keeps its versions, and the C library that they need.
+		{"download etcd and containerd from Debian", apt.Programs{
+			Suite: "trixie", Packages: []string{"etcd-server", "containerd"}, Names: []string{"etcd", "containerd", "containerd-shim-runc-v2", "ctr"},
+		}},
+		{"build pause", compiled{compiler: compiler, module: root, packages: []string{"./cluster/pause"}}},
+		{"build CoreDNS (a few minutes)", compiled{compiler: compiler, module: module, packages: []string{"./coredns"}}},
 	}
-	for _, name := range []string{"containerd", "containerd-shim-runc-v2", "ctr"} {
-		all = append(all, component{name: name, module: containerd, pkg: "github.com/containerd/containerd/v2/cmd/" + name})
+	if conda.Supported() {
+		for _, p := range conda.Kubernetes() {
+			all = append(all, component{"download " + p.File + " from conda-forge", p})
+		}
+		return all
 	}
-	for _, name := range []string{"kubectl", "kubelet", "kube-proxy", "kube-scheduler", "kube-controller-manager", "kube-apiserver"} {
-		all = append(all, component{name: name, module: main, pkg: "k8s.io/kubernetes/cmd/" + name, flags: version})
+	const version = "v1.36.3" // what the programs say they are; go.mod decides which they really are
+	kubernetes := compiled{
+		compiler: compiler, module: module,
+		flags: "-X k8s.io/component-base/version.gitVersion=" + version + " -X k8s.io/client-go/pkg/version.gitVersion=" + version,
 	}
-	return all
+	for _, p := range conda.Kubernetes() {
+		for _, name := range p.Programs {
+			kubernetes.packages = append(kubernetes.packages, "k8s.io/kubernetes/cmd/"+name)
+		}
+	}
+	return append(all, component{"build Kubernetes " + version + " (several minutes)", kubernetes})
 }
 
 // PauseImage is the archive of the sandbox containers' image.
 func PauseImage(dir cache.Dir) string { return filepath.Join(string(dir), "cluster", "pause.tar") }
 
-// Build builds what is missing in the cache or was built from something else.
+// Build provides what is missing in the cache, or came from somewhere else.
 func Build(ctx context.Context, out io.Writer, dir cache.Dir) error {
 	root, err := moduleRoot(ctx)
 	if err != nil {
@@ -64,37 +78,18 @@ func Build(ctx context.Context, out io.Writer, dir cache.Dir) error {
 	if err != nil {
 		return err
 	}
-	missing, recipes, err := outdated(root, dir, strings.TrimSpace(compiler))
-	if err != nil {
+	missing := slices.DeleteFunc(components(root, strings.TrimSpace(compiler)), func(c component) bool { return c.Current(dir) })
+	steps := progress.New(out, len(missing))
+	failed := make([]error, len(missing))
+	var group sync.WaitGroup
+	for i, c := range missing {
+		group.Go(func() { failed[i] = steps.Step(c.what, func() error { return c.Install(ctx, dir) }) })
+	}
+	group.Wait()
+	if err := errors.Join(failed...); err != nil {
 		return err
 	}
-	steps := progress.New(out, len(missing))
-	for i, c := range missing {
-		file := dir.Bin(c.name)
-		if err := steps.Step("build "+c.name, func() error { return c.build(ctx, root, file) }); err != nil {
-			return err
-		}
-		if err := cache.Stamp(file, recipes[i]); err != nil {
-			return err
-		}
-	}
 	return pauseImage(dir)
-}
-
-func outdated(root string, dir cache.Dir, compiler string) ([]component, []string, error) {
-	var missing []component
-	var recipes []string
-	for _, c := range components() {
-		recipe, err := c.recipe(root, compiler)
-		if err != nil {
-			return nil, nil, err
-		}
-		if !cache.Current(dir.Bin(c.name), recipe) {
-			missing = append(missing, c)
-			recipes = append(recipes, recipe)
-		}
-	}
-	return missing, recipes, nil
 }
 
 // moduleRoot is the folder of the module ci, in which `go -C ci run` starts this program.
@@ -110,34 +105,55 @@ func moduleRoot(ctx context.Context) (string, error) {
 	return root, nil
 }
 
-// recipe is everything that a change of must build the program anew.
-func (c component) recipe(root, compiler string) (string, error) {
+// compiled are programs that are built from a Go module's packages.
+type compiled struct {
+	compiler, module, flags string
+	packages                []string
+}
+
+func (c compiled) names() (names []string) {
+	for _, p := range c.packages {
+		names = append(names, path.Base(p))
+	}
+	return names
+}
+
+// recipe changes when the programs have to be built again.
+func (c compiled) recipe() (string, error) {
 	h := sha256.New()
 	files := []string{"go.mod", "go.sum"}
-	if local, ok := strings.CutPrefix(c.pkg, "./"); ok {
-		files = append(files, local+"/main.go")
+	for _, p := range c.packages {
+		if local, ok := strings.CutPrefix(p, "./"); ok {
+			files = append(files, local+"/main.go")
+		}
 	}
 	for _, name := range files {
-		text, err := os.ReadFile(filepath.Join(root, c.module, name))
+		text, err := os.ReadFile(filepath.Join(c.module, name))
 		if err != nil {
-			return "", fmt.Errorf("stamp of %s: %w", c.name, err)
+			return "", err
 		}
 		fmt.Fprintf(h, "%s %d\n%s", name, len(text), text)
 	}
-	return fmt.Sprintf("%s %s %x %s\n", c.pkg, compiler, h.Sum(nil), c.flags), nil
+	return fmt.Sprintf("%s %x %s\n", c.compiler, h.Sum(nil), c.flags), nil
 }
 
-// build compiles with low priority, so that whoever works on the machine meanwhile is not disturbed.
-func (c component) build(ctx context.Context, root, file string) error {
-	tmp := file + ".new"
-	do := command.Command{Dir: filepath.Join(root, c.module), Env: []string{"CGO_ENABLED=0", "GOFLAGS=", "GOWORK=off"}}
-	_, err := do.Run(ctx, "nice", "-n", "10", "go", "build", "-trimpath", "-buildvcs=false",
-		"-tags", "no_btrfs,no_devmapper,no_zfs", "-ldflags", strings.TrimSpace("-s -w "+c.flags), "-o", tmp, c.pkg)
+func (c compiled) Current(dir cache.Dir) bool {
+	recipe, err := c.recipe()
+	return err == nil && dir.Has(c.names(), recipe)
+}
+
+// Install compiles with low priority, so that other work on the machine is not disturbed.
+func (c compiled) Install(ctx context.Context, dir cache.Dir) error {
+	recipe, err := c.recipe()
 	if err != nil {
 		return err
 	}
-	// Renamed, because a running cluster may be using the old one.
-	return os.Rename(tmp, file)
+	return dir.Install(c.names(), recipe, func(tmp string) (string, error) {
+		do := command.Command{Dir: c.module, Env: []string{"CGO_ENABLED=0", "GOFLAGS=", "GOWORK=off"}}
+		args := []string{"-n", "10", "go", "build", "-trimpath", "-buildvcs=false", "-ldflags", "-s -w " + c.flags, "-o", tmp}
+		_, err := do.Run(ctx, "nice", append(args, c.packages...)...)
+		return tmp, err
+	})
 }
 
 func pauseImage(dir cache.Dir) error {

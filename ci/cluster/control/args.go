@@ -25,7 +25,7 @@ func (p Plane) apiserver() []string {
 		p.Bin.Bin("kube-apiserver"),
 		"--etcd-servers=" + etcdURL,
 		"--advertise-address=" + p.Range.Control(), "--bind-address=0.0.0.0", "--secure-port=6443",
-		"--service-cluster-ip-range=" + services,
+		"--service-cluster-ip-range=" + layout.Services,
 		"--authorization-mode=Node,RBAC", "--enable-admission-plugins=NodeRestriction", "--allow-privileged=true",
 		"--client-ca-file=" + pki + "/ca.crt",
 		"--tls-cert-file=" + pki + "/apiserver.crt", "--tls-private-key-file=" + pki + "/apiserver.key",
@@ -47,7 +47,7 @@ func (p Plane) controllers() []string {
 		p.Bin.Bin("kube-controller-manager"),
 		"--kubeconfig=" + config("kube-controller-manager"), "--leader-elect=false", "--use-service-account-credentials=true",
 		"--root-ca-file=" + pki + "/ca.crt", "--service-account-private-key-file=" + pki + "/accounts.key",
-		"--cluster-cidr=" + pods, "--allocate-node-cidrs=false",
+		"--cluster-cidr=" + layout.Pods, "--allocate-node-cidrs=false",
 		"--node-monitor-grace-period=20s", "--node-monitor-period=2s", "--horizontal-pod-autoscaler-sync-period=2s",
 		"--profiling=false",
 	}

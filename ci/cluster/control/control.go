@@ -21,9 +21,7 @@ import (
 )
 
 const (
-	services   = "10.96.0.0/16"
 	apiService = "10.96.0.1"
-	pods       = "10.244.0.0/16"
 	// masters is the group that may do everything. The DNS and the provider of volumes are in it, too:
 	// nobody else is on this machine's cluster to be protected from them.
 	masters = "system:masters"

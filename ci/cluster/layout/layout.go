@@ -16,6 +16,9 @@ const (
 	Control = "hv-control"
 	// Nodes is how many nodes there are.
 	Nodes = 3
+	// Pods and Services are the ranges of their addresses.
+	Pods     = "10.244.0.0/16"
+	Services = "10.96.0.0/16"
 	// Pause is the image of the sandbox containers.
 	Pause = "localhost/helm-valkey/pause:1"
 )

@@ -32,7 +32,13 @@ func Up(ctx context.Context, r Range) error {
 		"link add "+machineLink+" type veth peer name "+bridgePort+" netns "+control,
 		"addr add "+r.Machine()+"/24 dev "+machineLink,
 		"link set "+machineLink+" up",
+		// Any node translates a Service's address. These routes disappear with the link.
+		"route add "+layout.Services+" via "+r.Node(layout.All()[0]),
+		"route add "+layout.Pods+" via "+r.Control(), // which drops packets for pods of no node
 	)
+	for _, n := range layout.All() {
+		lines = append(lines, "route add "+n.Pods()+" via "+r.Node(n))
+	}
 	if err := batch(ctx, "", lines); err != nil {
 		return err
 	}

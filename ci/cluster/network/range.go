@@ -31,16 +31,53 @@ func candidates() []netip.Prefix {
 
 // Free finds a range that the machine does not use.
 func Free() (Range, error) {
+	used, err := machineRoutes()
+	if err != nil {
+		return Range{}, err
+	}
+	return choose(candidates(), used)
+}
+
+// Conflict returns an error if routes to pods and Services would cut the machine off from addresses
+// that it uses, for example because it belongs to another Kubernetes.
+func Conflict() error {
+	routes, err := machineRoutes()
+	if err != nil {
+		return err
+	}
+	resolvConf, _ := os.ReadFile("/etc/resolv.conf") // without it there is no name server to lose
+	return conflict(routes, string(resolvConf))
+}
+
+func conflict(used []netip.Prefix, resolvConf string) error {
+	for line := range strings.Lines(resolvConf) {
+		if server, ok := strings.CutPrefix(line, "nameserver"); ok {
+			if address, err := netip.ParseAddr(strings.TrimSpace(server)); err == nil {
+				used = append(used, netip.PrefixFrom(address, address.BitLen()))
+			}
+		}
+	}
+	for _, ours := range []netip.Prefix{netip.MustParsePrefix(layout.Pods), netip.MustParsePrefix(layout.Services)} {
+		for _, theirs := range used {
+			if ours.Overlaps(theirs) && theirs.Bits() >= ours.Bits() {
+				return fmt.Errorf("the cluster needs the addresses %s, but this machine uses %s: install into another cluster with make up CONTEXT=name", ours, theirs)
+			}
+		}
+	}
+	return nil
+}
+
+func machineRoutes() ([]netip.Prefix, error) {
 	f, err := os.Open("/proc/net/route")
 	if err != nil {
-		return Range{}, fmt.Errorf("read the machine's routes: %w", err)
+		return nil, fmt.Errorf("read the machine's routes: %w", err)
 	}
 	defer f.Close()
 	used, err := parseRoutes(bufio.NewScanner(f))
 	if err != nil {
-		return Range{}, fmt.Errorf("read the machine's routes: %w", err)
+		return nil, fmt.Errorf("read the machine's routes: %w", err)
 	}
-	return choose(candidates(), used)
+	return used, nil
 }
 
 func choose(from, used []netip.Prefix) (Range, error) {

@@ -42,3 +42,19 @@ func TestAddresses(t *testing.T) {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }
+
+func TestConflict(t *testing.T) {
+	for name, c := range map[string]struct {
+		route, resolvConf string
+		want              bool
+	}{
+		"another network":        {"192.168.0.0/24", "search example\nnameserver 10.0.0.2\nnameserver ::1\n", false},
+		"a wider route":          {"10.0.0.0/8", "", false},
+		"a node of a cluster":    {"10.244.1.0/24", "", true},
+		"a cluster's DNS in use": {"192.168.0.0/24", "nameserver 10.96.0.10\n", true},
+	} {
+		if err := conflict([]netip.Prefix{netip.MustParsePrefix(c.route)}, c.resolvConf); (err != nil) != c.want {
+			t.Errorf("%s: got %v", name, err)
+		}
+	}
+}

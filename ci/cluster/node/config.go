@@ -11,15 +11,14 @@ import (
 const cniPlugins = "/usr/lib/cni"
 
 // containerd is the runtime's configuration. restrict_oom_score_adj: in a container without
-// CAP_SYS_RESOURCE, as a CI machine may be, a score cannot be lowered. stats_collect_period: by
-// default, containerd measures each container every second. Nothing here uses that.
+// CAP_SYS_RESOURCE, as a CI machine may be, a score cannot be lowered.
 func (n Node) containerd() string {
-	return fmt.Sprintf(`version = 3
+	return fmt.Sprintf(`version = 2
 root = %q
 state = %q
 disabled_plugins = [
   "io.containerd.internal.v1.tracing", "io.containerd.tracing.processor.v1.otlp", "io.containerd.nri.v1.nri",
-  "io.containerd.snapshotter.v1.blockfile", "io.containerd.snapshotter.v1.erofs", "io.containerd.differ.v1.erofs",
+  "io.containerd.snapshotter.v1.aufs", "io.containerd.snapshotter.v1.blockfile",
 ]
 
 [grpc]
@@ -28,22 +27,16 @@ disabled_plugins = [
 [plugins."io.containerd.internal.v1.opt"]
   path = %q
 
-[plugins."io.containerd.cri.v1.images"]
-  snapshotter = "overlayfs"
-  [plugins."io.containerd.cri.v1.images".pinned_images]
-    sandbox = %q
-
-[plugins."io.containerd.cri.v1.runtime"]
+[plugins."io.containerd.grpc.v1.cri"]
+  sandbox_image = %q
   restrict_oom_score_adj = true
-  stats_collect_period = "1h"
   netns_mounts_under_state_dir = true
-  [plugins."io.containerd.cri.v1.runtime".cni]
-    bin_dirs = [%q]
+  [plugins."io.containerd.grpc.v1.cri".cni]
+    bin_dir = %q
     conf_dir = %q
-    use_internal_loopback = true
-  [plugins."io.containerd.cri.v1.runtime".containerd.runtimes.runc]
+  [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc]
     runtime_type = "io.containerd.runc.v2"
-    [plugins."io.containerd.cri.v1.runtime".containerd.runtimes.runc.options]
+    [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc.options]
       Root = %q
       SystemdCgroup = false
 `, n.Path("containerd"), n.RunDir(), n.Socket(), n.Path("opt"), layout.Pause, cniPlugins, n.Path("cni"), n.RunDir()+"/runc")
@@ -118,7 +111,7 @@ func (n Node) proxy() string {
 		"apiVersion": "kubeproxy.config.k8s.io/v1alpha1", "kind": "KubeProxyConfiguration",
 		"mode":             "nftables",
 		"clientConnection": map[string]string{"kubeconfig": n.Path("kube-proxy.kubeconfig")},
-		"clusterCIDR":      "10.244.0.0/16",
+		"clusterCIDR":      layout.Pods,
 		"nftables":         map[string]string{"minSyncPeriod": "100ms", "syncPeriod": "30s"},
 		"conntrack": map[string]any{
 			"maxPerCore": 0, "min": 0, "tcpEstablishedTimeout": "0s", "tcpCloseWaitTimeout": "0s",

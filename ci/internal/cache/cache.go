@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 )
 
 // Variable is the environment variable that moves the cache.
@@ -46,17 +47,45 @@ func (d Dir) Engines(name string) string { return filepath.Join(string(d), "engi
 // Images is the path of an image's archive.
 func (d Dir) Images(name string) string { return filepath.Join(string(d), "images", name) }
 
-// Current tells whether file exists and its stamp says that it was made from recipe.
-func Current(file, recipe string) bool {
+// Has reports whether all programs are there, and were made from recipe.
+func (d Dir) Has(programs []string, recipe string) bool {
+	return !slices.ContainsFunc(programs, func(name string) bool { return !current(d.Bin(name), recipe) })
+}
+
+// Install calls produce with a temporary folder, and moves the programs from the folder that it
+// returns into the cache. So a program appears whole or not at all, and the old one may be running.
+func (d Dir) Install(programs []string, recipe string, produce func(tmp string) (string, error)) error {
+	tmp, err := os.MkdirTemp(d.Bin(""), ".new-")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(tmp)
+	from, err := produce(tmp)
+	if err != nil {
+		return err
+	}
+	for _, name := range programs {
+		if err := os.Rename(filepath.Join(from, name), d.Bin(name)); err != nil {
+			return err
+		}
+		if err := stamp(d.Bin(name), recipe); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// current reports whether file exists and its stamp says that it was made from recipe.
+func current(file, recipe string) bool {
 	if _, err := os.Stat(file); err != nil {
 		return false
 	}
-	stamp, err := os.ReadFile(stampOf(file))
-	return err == nil && string(stamp) == recipe
+	text, err := os.ReadFile(stampOf(file))
+	return err == nil && string(text) == recipe
 }
 
-// Stamp records that file was made from recipe.
-func Stamp(file, recipe string) error {
+// stamp records that file was made from recipe.
+func stamp(file, recipe string) error {
 	if err := os.WriteFile(stampOf(file), []byte(recipe), 0o644); err != nil {
 		return fmt.Errorf("stamp %s: %w", file, err)
 	}

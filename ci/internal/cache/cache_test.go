@@ -8,22 +8,22 @@ import (
 
 func TestStamp(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "helm3")
-	if Current(file, "v1") {
+	if current(file, "v1") {
 		t.Error("a file that is not there is current")
 	}
 	if err := os.WriteFile(file, nil, 0o755); err != nil {
 		t.Fatal(err)
 	}
-	if Current(file, "v1") {
+	if current(file, "v1") {
 		t.Error("a file without a stamp is current")
 	}
-	if err := Stamp(file, "v1"); err != nil {
+	if err := stamp(file, "v1"); err != nil {
 		t.Fatal(err)
 	}
-	if !Current(file, "v1") {
+	if !current(file, "v1") {
 		t.Error("a stamped file is not current")
 	}
-	if Current(file, "v2") {
+	if current(file, "v2") {
 		t.Error("a file made from another recipe is current")
 	}
 }
