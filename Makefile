@@ -38,12 +38,12 @@ bench:
 SMALL := $(addprefix -gcflags=,all=-l runtime/...= internal/...= sync/...= syscall= bytes= $(MODULE)/entrypoint/endpoint/...=)
 BINARY ?= bin/entrypoint
 entrypoint: jobs
-	$(STATIC) $(SMALL) -ldflags '-s -w -X $(MODULE)/entrypoint/cli.version=$(VERSION)' -o $(BINARY) ./entrypoint
+	GOOS=linux $(STATIC) $(SMALL) -ldflags '-s -w -X $(MODULE)/entrypoint/cli.version=$(VERSION)' -o $(BINARY) ./entrypoint
 
 # The program that process 1 runs for all that ends by itself. It has to be in the same folder.
 JOBS ?= $(dir $(BINARY))jobs
 jobs:
-	$(STATIC) -tags nethttpomithttp2 -ldflags '-s -w' -o $(JOBS) ./entrypoint/jobs
+	GOOS=linux $(STATIC) -tags nethttpomithttp2 -ldflags '-s -w' -o $(JOBS) ./entrypoint/jobs
 
 # An archive for "docker load", "kind load image-archive" and the like.
 image: entrypoint
