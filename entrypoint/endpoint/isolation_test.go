@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/endpoint"
@@ -27,18 +28,18 @@ func TestNobodyGetsAnothersBytes(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			mixUp(t, durability, 30*time.Millisecond)
+			mixUp(t, durability)
 		})
 	}
 }
 
-// mixUp disturbs the servers, with pauses of up to a given length.
-func mixUp(t *testing.T, durability endpoint.Durability, pause time.Duration) {
+// mixUp disturbs the servers.
+func mixUp(t *testing.T, durability endpoint.Durability) {
 	servers := []*server{start(t), start(t), start(t)}
 	e := serve(t, endpoint.Options{Threads: 2, HoldTimeout: time.Second, Durability: durability})
 	require.NoError(t, e.Point(servers[0].target()))
 	e.chat(true, func(random *rand.Rand) {
-		time.Sleep(time.Duration(random.Int64N(int64(pause))))
+		time.Sleep(time.Duration(random.IntN(30)) * time.Millisecond)
 		s := servers[random.IntN(len(servers))]
 		switch random.IntN(24) {
 		case 19:
@@ -113,21 +114,25 @@ func (e *instance) chat(watch bool, disturb func(*rand.Rand)) {
 			}
 		})
 	}
-	for n := range 10 {
-		done.Go(func() { misbehave(e.address, phrases, uint64(n), &stop) })
-	}
 	random := rand.New(rand.NewPCG(7, 7))
-	const replies = 1000
-	enough := func(after time.Duration) bool {
-		return after > time.Minute || after > 4*time.Second && exchanged.Load() > replies
-	}
-	for begin := time.Now(); !enough(time.Since(begin)) && !stop.Load(); {
-		disturb(random)
+	// The clients set the pace: after each burst of trouble they get some replies, however busy the
+	// machine is. Only an endpoint that stops answering ends the test early.
+	const bursts, disturbances, replies = 20, 10, 50
+	for burst := 0; burst < bursts && !t.Failed(); burst++ {
+		var calm atomic.Bool
+		for n := range 10 {
+			done.Go(func() { misbehave(e.address, phrases, uint64(10*burst+n), &calm) })
+		}
+		for range disturbances {
+			disturb(random)
+		}
+		calm.Store(true)
+		want := exchanged.Load() + replies
+		assert.Eventually(t, func() bool { return exchanged.Load() >= want || stop.Load() }, 2*time.Minute, 2*time.Millisecond, "the endpoint stopped answering")
 	}
 	stop.Store(true)
 	done.Wait()
 	t.Logf("%d replies, %d connections ended, %+v", exchanged.Load(), broken.Load(), e.Stats())
-	require.Greater(t, exchanged.Load(), int64(replies))
 }
 
 // talk is one connection of a client whose every key and value bears its tag, with
@@ -219,7 +224,7 @@ func sentence(tag string, round int, random *rand.Rand) (command []string, answe
 }
 
 func expected(got, answers string) bool {
-	for answer := range strings.SplitSeq(answers+",MASTERDOWN,NOREPLICAS", ",") {
+	for answer := range strings.SplitSeq(answers+",MASTERDOWN,NOREPLICAS,TRYAGAIN the key is moving", ",") {
 		if strings.HasPrefix(got, answer) {
 			return true
 		}

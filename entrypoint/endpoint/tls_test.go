@@ -36,7 +36,7 @@ func TestOverTLS(t *testing.T) {
 		"slow reader":                 TestSlowReaderKeepsNobodyWaiting,
 		"server that does not read":   TestServerThatDoesNotRead,
 		"misbehaviour":                func(t *testing.T) { disturb(t, front(t, start(t), endpoint.Options{}), 1, phrases) },
-		"isolation":                   func(t *testing.T) { mixUp(t, endpoint.Durability{}, 100*time.Millisecond) },
+		"isolation":                   func(t *testing.T) { mixUp(t, endpoint.Durability{}) },
 		"reads from a replica":        func(t *testing.T) { split(t, enginetest.DefaultEngine(t), endpoint.Options{}) },
 		"blocked client that is gone": TestBlockedClientThatIsGoneTakesNothing,
 		"unknown fate":                TestCommandOfUnknownFateIsNotRepeated,
