@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -71,16 +72,32 @@ func (s *suite) tidy(ctx context.Context) error {
 
 const simulation = "./entrypoint/mastership/simulation"
 
+// unit runs tests that mostly wait for servers and, at the same time, tests that only compute. Those
+// have the lowest priority, and get the time that is left over. The stage helm runs the plugin's tests.
 func (s *suite) unit(ctx context.Context) error {
-	return errors.Join(
-		// Under the race detector the simulation of elections would take an hour. Many tests wait for servers, so
-		// more of them run at once than there are processors. The stage helm runs those of the plugin.
-		s.goTest(ctx, ".", nil, "-race", "-short", "-skip", "TestFindsMistakes|TestSchedules", "-parallel", "5", "-timeout", "10m", "./charts/...", "./entrypoint/..."),
-		s.goTest(ctx, ".", nil, "-timeout", "5m", "./schema/..."),
-		// The seeds are always the same, so a change is what makes them fail. New ones fail now and then: see SAFETY.md.
-		s.goTest(ctx, ".", nil, "-timeout", "20m", simulation, "-first", "1"),
-		s.goTest(ctx, "ci", nil, "-timeout", "5m", "./..."),
-	)
+	const seal = "./entrypoint/jobs/seal"
+	// The race detector makes these ten times slower: a simulation, and the derivation of keys.
+	slow := []string{simulation, seal}
+	listed, err := command.Command{Dir: s.root}.Run(ctx, "go", "list", "./entrypoint/endpoint", "./charts/...", "./entrypoint/...") // the longest first
+	if err != nil {
+		return err
+	}
+	raced := slices.DeleteFunc(strings.Fields(listed), func(pkg string) bool {
+		return slices.ContainsFunc(slow, func(folder string) bool { return strings.HasSuffix(pkg, folder[1:]) })
+	})
+	computed := make(chan error)
+	go func() {
+		const idle = "-exec=nice -n 19"
+		computed <- errors.Join(
+			// The seeds are always the same, so a change is what makes them fail. New ones fail now and then: see SAFETY.md.
+			s.goTest(ctx, ".", nil, idle, "-timeout", "30m", simulation, "-first", "1"),
+			s.goTest(ctx, ".", nil, idle, "-timeout", "10m", "./schema/...", seal),
+			s.goTest(ctx, "ci", nil, "-timeout", "5m", "./..."),
+		)
+	}()
+	// By default, each package sleeps for a second at its end.
+	err = s.goTest(ctx, ".", []string{"GORACE=atexit_sleep_ms=0"}, append([]string{"-race", "-short", "-parallel", "5", "-timeout", "10m"}, raced...)...)
+	return errors.Join(err, <-computed)
 }
 
 const clusterState = "/var/lib/helm-valkey/cluster"
@@ -93,7 +110,7 @@ func e2e(timeout time.Duration, flags ...string) func(*suite, context.Context) e
 			if err := s.count("make up", s.firstSteps(ctx)); err != nil {
 				return err
 			}
-			return s.goTest(ctx, "tests", env, append(flags, "-tags", "e2e", "-timeout", timeout.String(), "./e2e/...")...)
+			return s.goTest(ctx, "tests", env, append(flags, lessGC, "-tags", "e2e", "-timeout", timeout.String(), "./e2e/...")...)
 		})
 	}
 }
@@ -118,7 +135,7 @@ func (s *suite) long(ctx context.Context) error {
 	return errors.Join(
 		s.goTest(ctx, ".", nil, "-timeout", "4h", "-run", "TestSchedules", simulation, "-times", "100"),
 		s.goTest(ctx, ".", nil, "-timeout", "1h", "-run", "TestExplore", simulation, "-depth", "2"),
-		goTests(".", "helm", "./plugin/...", 20*time.Minute)(s, ctx),
+		goTests(".", "helm", "./plugin/...", 20*time.Minute, lessGC)(s, ctx),
 		goTests("tests", "release", "./release/...", 20*time.Minute)(s, ctx),
 		goTests("tests", "server", "./server/...", time.Hour)(s, ctx),
 		e2e(time.Hour)(s, ctx),

@@ -130,6 +130,10 @@ func reason(output []string) string {
 // goTest runs go test in a folder of the project.
 func (s *suite) goTest(ctx context.Context, folder string, env []string, args ...string) error {
 	began := time.Now()
+	name := strings.Join(args, " ")
+	if len(name) > 150 {
+		name = name[:150] + "…"
+	}
 	// The stage lint has vetted all tests.
 	cmd := exec.CommandContext(ctx, "go", append([]string{"test", "-json", "-count=1", "-vet=off"}, args...)...)
 	cmd.Dir = filepath.Join(s.root, folder)
@@ -148,18 +152,20 @@ func (s *suite) goTest(ctx context.Context, folder string, env []string, args ..
 	c := newCounter(s.out)
 	readErr := c.read(pipe)
 	err = cmd.Wait()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	s.totals.passed += c.totals.passed
 	s.totals.failed += c.totals.failed
 	s.totals.skipped += c.totals.skipped
 	s.reasons = append(s.reasons, c.reasons...)
-	fmt.Fprintf(s.out, "      go test %s: %s, %s\n", strings.Join(args, " "), c.totals, progress.Seconds(time.Since(began)))
+	fmt.Fprintf(s.out, "      go test %s: %s, %s\n", name, c.totals, progress.Seconds(time.Since(began)))
 	switch {
 	case readErr != nil:
 		return fmt.Errorf("read the results of go test: %w", readErr)
 	case err != nil:
-		return fmt.Errorf("go test %s: %w", strings.Join(args, " "), err)
+		return fmt.Errorf("go test %s: %w", name, err)
 	case c.totals.passed == 0:
-		return fmt.Errorf("go test %s ran no test", strings.Join(args, " "))
+		return fmt.Errorf("go test %s ran no test", name)
 	}
 	return nil
 }

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/helm-valkey/helm-valkey/ci/internal/cache"
@@ -18,9 +19,11 @@ import (
 
 // suite is one run of everything that was asked for.
 type suite struct {
-	root   string
-	cache  cache.Dir
-	out    io.Writer
+	root  string
+	cache cache.Dir
+	out   io.Writer
+	// mu guards totals and reasons while several go tests run.
+	mu     sync.Mutex
 	totals totals
 	// reasons of all tests that failed are printed last, where a log that was cut
 	// short still has them.
@@ -50,12 +53,16 @@ var (
 	programs = []string{"./cluster", "build"}
 )
 
+// lessGC is a flag of go test for tests that start Helm again and again. Helm spends a third of its
+// time collecting garbage, to save 25 MB.
+const lessGC = "-exec=env GOGC=800"
+
 func stages() []stage {
 	return []stage{
 		{name: "lint", what: "format, vet, staticcheck, shellcheck, helm lint", needs: [][]string{deps, helm, linters}, do: (*suite).lint},
 		{name: "unit", what: "unit tests with the race detector, simulation", needs: [][]string{deps, engines}, do: (*suite).unit},
-		{name: "render", what: "the chart rendered by Helm 3 and Helm 4", needs: [][]string{helm, linters}, do: goTests("tests", "render", "./render/...", 15*time.Minute)},
-		{name: "helm", what: "the plugin, alone and in Helm 3 and Helm 4", needs: [][]string{helm}, do: goTests(".", "helm", "./plugin/...", 10*time.Minute, "-short")},
+		{name: "render", what: "the chart rendered by Helm 3 and Helm 4", needs: [][]string{helm, linters}, do: goTests("tests", "render", "./render/...", 15*time.Minute, lessGC)},
+		{name: "helm", what: "the plugin, alone and in Helm 3 and Helm 4", needs: [][]string{helm}, do: goTests(".", "helm", "./plugin/...", 10*time.Minute, "-short", lessGC)},
 		{name: "release", what: "the release, built twice and installed", needs: [][]string{deps, helm, charts}, do: goTests("tests", "release", "./release/...", 15*time.Minute, "-short")},
 		{name: "server", what: "real servers on loopback", needs: [][]string{deps, helm, engines, monitors, store}, do: goTests("tests", "server", "./server/...", 25*time.Minute, "-short")},
 		{name: "e2e", what: "a real Kubernetes", needs: [][]string{deps, helm, engines, images, store, programs}, do: e2e(25*time.Minute, "-short")},

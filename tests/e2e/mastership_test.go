@@ -34,7 +34,7 @@ func TestMastershipWithFailover(t *testing.T) {
 	t.Parallel()
 	r := cluster.New(t, "failover", cluster.Helm3, cluster.Newest(t, "valkey"))
 	r.Install(values{"timeouts": values{"failback": "5s"}})
-	life(t, r, slices.Concat(planned(), []part{
+	life(t, r, slices.Concat([]part{restarted, deleted}, long(changed), []part{
 		drained,
 		{"the master's pod is master again", func(_ *testing.T, r *cluster.Release) { r.WaitHome() }},
 		{"the master's server is killed", serverKilled},
@@ -49,6 +49,9 @@ func TestMastershipWithFailover(t *testing.T) {
 
 // Without any volume the data lives as long as one pod does.
 func TestMastershipInMemory(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs in the stage long; TestRedisWithHelm4 has no volumes either")
+	}
 	t.Parallel()
 	r := cluster.New(t, "memory", cluster.Helm3, cluster.Newest(t, "valkey"))
 	r.Install(values{
@@ -59,11 +62,11 @@ func TestMastershipInMemory(t *testing.T) {
 	life(t, r, slices.Concat([]part{
 		{"the master's pod is deleted by force", podDeletedByForce},
 		{"a replica's pod is killed in the middle of a handover", replicaKilledInHandover},
-	}, long(planned()...), long(
+	}, planned(), []part{
 		drained,
-		part{"the master's server is killed", serverKilled},
-		part{"the master's server hangs", serverHangs},
-	)))
+		{"the master's server is killed", serverKilled},
+		{"the master's server hangs", serverHangs},
+	}))
 }
 
 // Pods are stopped on purpose in these ways. Clients notice none of them.
@@ -87,7 +90,7 @@ var (
 )
 
 // planned are those of them that matter with every kind of mastership.
-func planned() []part { return slices.Concat([]part{restarted, deleted}, long(changed)) }
+func planned() []part { return slices.Concat([]part{restarted}, long(deleted, changed)) }
 
 // stopped does something planned to pods under load, of which clients notice nothing.
 func stopped(r *cluster.Release, do func()) {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/resp"
 	"github.com/helm-valkey/helm-valkey/tests/e2e/cluster"
+	"github.com/helm-valkey/helm-valkey/tests/server/release"
 	"github.com/helm-valkey/helm-valkey/tests/writer"
 )
 
@@ -29,7 +30,7 @@ func TestReplication(t *testing.T) {
 		{"master's server killed under load", masterServerKilled},
 		{"master's volume lost", masterVolumeLost},
 	}, long(part{"replica's pod deleted", replicaPodDeleted}), []part{
-		{"scaled by values, 2 to 4 to 1", scaledByValues},
+		{"scaled by values, up and down to 1", scaledByValues},
 	}, long(
 		part{"scaled by kubectl, 1 to 3 to 2", scaledByKubectl},
 		part{"configuration of one role", configurationOfOneRole},
@@ -94,7 +95,7 @@ func replicaPodDeleted(t *testing.T, r *cluster.Release) {
 }
 
 func scaledByValues(t *testing.T, r *cluster.Release) {
-	scaled(t, r, []int{4, 1}, func(n int) { r.Upgrade(values{"replica": values{"replicaCount": n}}) })
+	scaled(t, r, []int{release.Few(3, 4), 1}, func(n int) { r.Upgrade(values{"replica": values{"replicaCount": n}}) })
 }
 
 func scaledByKubectl(t *testing.T, r *cluster.Release) {

@@ -76,9 +76,7 @@ func TestSeveralMasters(t *testing.T) {
 		"sentinel": values{"enabled": true, "announceHostnames": true},
 	})
 	named := func(_ *testing.T, r *cluster.Release) { r.WaitWatched(3) }
-	life(t, r, slices.Concat([]part{
-		{"Sentinels tell names", named},
-		restarted,
+	life(t, r, slices.Concat([]part{{"Sentinels tell names", named}}, long(restarted), []part{
 		{"the master's pod is deleted by force", podDeletedByForce},
 	}, long(
 		part{"the master's server is killed", serverKilled},

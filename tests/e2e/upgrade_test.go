@@ -20,7 +20,7 @@ func TestUpgradeChecked(t *testing.T) {
 			r := cluster.New(t, "checked", helm, cluster.Newest(t, "valkey"))
 			r.Install(size("2Gi"))
 			r.Fill("precious", 500, 100)
-			life(t, r, []part{
+			life(t, r, append([]part{
 				{"a smaller volume is found", func(t *testing.T, r *cluster.Release) {
 					foundBefore(t, r, size("1Gi"), "volumes cannot shrink [VK303]")
 				}},
@@ -31,14 +31,15 @@ func TestUpgradeChecked(t *testing.T) {
 					foundBefore(t, r, cluster.Merge(size("2Gi"), values{"master": values{"service": values{"clusterIP": "10.96.255.254"}}}), "[VK313]")
 				}},
 				{"a larger volume is found, and made as the plugin says", grown},
-				{"what changes nothing of that passes unnoticed", func(t *testing.T, r *cluster.Release) {
+			}, long(
+				part{"what changes nothing of that passes unnoticed", func(t *testing.T, r *cluster.Release) {
 					annotated := values{"podAnnotations": values{"example.com/changed-by": t.Name()}}
 					stopped(r, func() {
 						r.Upgrade(checked(t, r, cluster.Merge(size("4Gi"), values{"master": annotated, "replica": annotated})))
 					})
 					requireKeys(t, r, "precious", 500)
 				}},
-			})
+			)...))
 		})
 	}
 }

@@ -15,7 +15,11 @@ import (
 func (m made) chartTesting(t *testing.T) {
 	ct := tool(t, "ct", "charts")
 	run(t, m.tree, nil, "make", "plugin")
-	for _, name := range []string{"helm3", "helm4"} {
+	helms := []string{"helm3", "helm4"}
+	if testing.Short() {
+		helms = helms[1:]
+	}
+	for _, name := range helms {
 		t.Run(name, func(t *testing.T) {
 			h := newHelm(t, name)
 			h.run(t, "plugin", "install", filepath.Join(m.tree, "plugin"))

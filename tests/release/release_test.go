@@ -45,7 +45,10 @@ func TestRelease(t *testing.T) {
 		{"GitHub Action", m.action},
 		{"other systems", m.otherSystems},
 	} {
-		t.Run(test.name, test.do)
+		t.Run(test.name, func(t *testing.T) {
+			t.Parallel()
+			test.do(t)
+		})
 	}
 }
 

@@ -29,7 +29,7 @@ var (
 // has acknowledged is there at the end. And there is a master again within a minute of the last fault.
 func TestHistories(t *testing.T) {
 	t.Parallel()
-	seeds := make([]uint64, cmp.Or(*histories, release.Few(3, 20)))
+	seeds := make([]uint64, cmp.Or(*histories, release.Few(2, 20)))
 	for i := range seeds {
 		seeds[i] = rand.Uint64N(1 << 40)
 	}

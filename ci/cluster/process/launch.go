@@ -28,7 +28,7 @@ type Spec struct {
 	Namespace string
 	// Args are the program and its arguments.
 	Args []string
-	// Env is its whole environment, besides PATH.
+	// Env is its whole environment, besides PATH and GOGC.
 	Env []string
 }
 
@@ -50,7 +50,8 @@ func Start(s Spec) (*Process, error) {
 	defer log.Close()
 	cmd := exec.Command(layout.Self(), append([]string{"launch", s.Name, s.Namespace, "--"}, s.Args...)...)
 	cmd.Stdout, cmd.Stderr, cmd.Dir = log, log, "/"
-	cmd.Env = append([]string{"PATH=" + os.Getenv("PATH")}, s.Env...)
+	// Fifteen Go programs share this machine with the pods: they collect garbage less often.
+	cmd.Env = append([]string{"PATH=" + os.Getenv("PATH"), "GOGC=300"}, s.Env...)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
 	if err := cmd.Start(); err != nil {
 		return nil, fmt.Errorf("start %s: %w", s.Name, err)
