@@ -26,7 +26,9 @@ func TestBackup(t *testing.T) {
 	helm := `case "$1" in history) echo '[{"revision":1,"status":"deployed"}]';; get) cat ` + manifest + `;; esac`
 	kubectl := `case "$2 $3" in
 "create job") [ "$5" = --from=cronjob/rel-valkey-backup ] || exit 9;;
-"logs --follow") echo "what it says";;
+"logs --follow") # kubectl 1.34 does not wait for the container
+	if mkdir "$0.asked" 2>/dev/null; then echo 'container "backup" is waiting to start: ContainerCreating' >&2; exit 1; fi
+	echo "what it says";;
 "get pod") echo Completed %s;;
 "get job") echo -n %s;;
 esac`

@@ -87,8 +87,7 @@ func (k Kubectl) RunJob(ctx context.Context, namespace, cronJob, name string, st
 	if _, err := k.output(ctx, slices.Concat(at, []string{"create", "job", name, "--from=cronjob/" + cronJob})...); err != nil {
 		return false, err
 	}
-	// pass hides the messages that kubectl repeats while the pod starts.
-	if err := k.pass(ctx, stdout, slices.Concat(at, []string{"logs", "--follow", "--pod-running-timeout=5m", "job/" + name})...); err != nil {
+	if err := k.follow(ctx, namespace, name, stdout); err != nil {
 		return false, err
 	}
 	for {
@@ -110,6 +109,25 @@ func (k Kubectl) RunJob(ctx context.Context, namespace, cronJob, name string, st
 		case <-ctx.Done():
 			return false, ctx.Err()
 		case <-time.After(200 * time.Millisecond):
+		}
+	}
+}
+
+// jobStart is how long a Job's container may take to start.
+const jobStart = 5 * time.Minute
+
+// follow prints a Job's log until it ends. Older kubectls wait for its pod, but not for the container.
+func (k Kubectl) follow(ctx context.Context, namespace, job string, stdout io.Writer) error {
+	for deadline := time.Now().Add(jobStart); ; {
+		// pass hides the messages that kubectl repeats while the pod starts.
+		err := k.pass(ctx, stdout, append(k.at(namespace), "logs", "--follow", "--pod-running-timeout="+jobStart.String(), "job/"+job)...)
+		if err == nil || !strings.Contains(err.Error(), "is waiting to start") || time.Now().After(deadline) {
+			return err
+		}
+		select {
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-time.After(500 * time.Millisecond):
 		}
 	}
 }
