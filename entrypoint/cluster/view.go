@@ -35,6 +35,7 @@ type Member struct {
 	Self      bool
 	Handshake bool // not known yet: its id is temporary
 	Connected bool
+	Answered  bool // at least once
 	Failed    bool   // it didn't answer for cluster-node-timeout, or has no known address
 	Replica   bool   // as opposed to a master
 	Follows   string // a replica's master, unless it's unknown
@@ -52,7 +53,7 @@ func ParseView(nodes string) (View, error) {
 		if len(fields) < 8 {
 			return View{}, fmt.Errorf("CLUSTER NODES has a line without all fields: %q", line)
 		}
-		member := Member{ID: fields[0], Connected: fields[7] == "connected"}
+		member := Member{ID: fields[0], Connected: fields[7] == "connected", Answered: fields[5] != "0"}
 		var err error
 		if member.IP, member.Port, member.Bus, err = parseAddress(fields[1]); err != nil {
 			return View{}, err

@@ -17,7 +17,7 @@ func TestParseView(t *testing.T) {
 		"dd 10.0.0.4:6379@16379 handshake - 0 0 0 disconnected\n")
 	require.NoError(t, err)
 	require.Equal(t, []Member{
-		{ID: "aa", IP: "10.0.0.1", Port: 6379, Bus: 16379, Self: true, Connected: true, Slots: slots(t, "0-5459 5461")},
+		{ID: "aa", IP: "10.0.0.1", Port: 6379, Bus: 16379, Self: true, Connected: true, Answered: true, Slots: slots(t, "0-5459 5461")},
 		{ID: "bb", IP: "fd00::2", Port: 6379, Bus: 16379, Connected: true, Failed: true, Replica: true, Follows: "aa"},
 		{ID: "cc", Failed: true, Slots: slots(t, "7000")},
 		{ID: "dd", IP: "10.0.0.4", Port: 6379, Bus: 16379, Handshake: true},

@@ -52,7 +52,7 @@ func (w *watcher) reconcileSeeding(seeding bool) {
 	if w.seeding.external && !seeding {
 		w.seeding.external = !w.encryptReplication(w.settings.TLS.Only())
 	}
-	if seeding != w.seeding.longTimeout {
+	if seeding != w.seeding.longTimeout && (seeding || w.knowsMaster()) {
 		// If it took its placeholder for failed, it would refuse writes for five seconds after it has taken over.
 		timeout := conf.NodeTimeout
 		if seeding {
@@ -71,6 +71,13 @@ func (w *watcher) reconcileSeeding(seeding bool) {
 	if seeding && !w.lasting.WrongCopy {
 		w.lasting.WrongCopy = w.wrongCopy()
 	}
+}
+
+// knowsMaster reports whether the server is a master, or its master has answered in the cluster. Until then, a replica has waited
+// for an answer ever since it started. With the usual timeout, it would tell all servers that its master has failed.
+func (w *watcher) knowsMaster() bool {
+	view, err := cluster.ParseView(w.status.Nodes)
+	return err == nil && (!view.Self().Replica || view.Member(view.Self().Follows).Answered)
 }
 
 // wrongCopy reports whether a command of the master has failed here. After a SELECT that fails, the server writes the

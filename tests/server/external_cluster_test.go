@@ -4,6 +4,7 @@ package server
 
 import (
 	"fmt"
+	"regexp"
 	"testing"
 	"time"
 
@@ -98,6 +99,17 @@ func fromCluster(t *testing.T, from, to string) {
 	r.WaitBalanced()
 	requireLoadsKept(t, r, append(loads, next))
 	require.Empty(t, next.Stop().Errors)
+	requireNoFalseAlarm(t, r)
+}
+
+// requireNoFalseAlarm requires that no replica took its master for failed when it met it. That can cost five seconds of writes.
+func requireNoFalseAlarm(t *testing.T, r *release.Release) {
+	t.Helper()
+	for _, p := range r.Pods() {
+		for _, match := range regexp.MustCompile(`(?:Marking node|NODE) (\w{40}) .*failing`).FindAllStringSubmatch(p.Log(), -1) {
+			require.Regexp(t, "(f{36}|e{36})$", match[1], "%s: only placeholders fail: %s", p.Name, match[0])
+		}
+	}
 }
 
 func fromClusterWithTLS(t *testing.T) {

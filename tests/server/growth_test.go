@@ -71,6 +71,7 @@ func growsIntoShards(t *testing.T, engine release.Engine) {
 		require.Empty(t, ledger.Errors, "what clients were told: %v", ledger.Said)
 		require.Zero(t, r.RequireKept(ledger).Lost)
 	}
+	requireNoFalseAlarm(t, r)
 }
 
 // What does not fit is not copied, and the old pods go on as before.
