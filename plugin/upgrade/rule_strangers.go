@@ -1,6 +1,7 @@
 package upgrade
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -9,8 +10,8 @@ import (
 	"github.com/helm-valkey/helm-valkey/plugin/ours"
 )
 
-// shared are the settings that pods must have in common.
-var shared = []string{"ENTRYPOINT_PORT", "ENTRYPOINT_CONTROL_ADDRESS", "ENTRYPOINT_CLUSTER_ID"}
+// shared are the settings that pods must have in common. The chart leaves out those that have the default.
+var shared = []struct{ name, standard string }{{"ENTRYPOINT_PORT", "6379"}, {"ENTRYPOINT_CONTROL_ADDRESS", ":9122"}, {"ENTRYPOINT_CLUSTER_ID", ""}}
 
 func findStrangers(c change, report *finding.Report) {
 	p, ok := c.first(ours.Cluster)
@@ -22,9 +23,10 @@ func findStrangers(c change, report *finding.Report) {
 		return // there are no other pods
 	}
 	var what []string
-	for _, name := range shared {
-		if old, current := ours.Setting(p.old, name), ours.Setting(p.current, name); old != current {
-			what = append(what, fmt.Sprintf("%s %q → %q", name, old, current))
+	for _, s := range shared {
+		old, current := cmp.Or(ours.Setting(p.old, s.name), s.standard), cmp.Or(ours.Setting(p.current, s.name), s.standard)
+		if old != current {
+			what = append(what, fmt.Sprintf("%s %q → %q", s.name, old, current))
 		}
 	}
 	if before, after := keySecret(p.old), keySecret(p.current); before != after {

@@ -7,12 +7,17 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+const (
+	variables   = "\n          env:\n"
+	anotherPort = variables + `            - {name: ENTRYPOINT_CONTROL_ADDRESS, value: ":9000"}` + "\n"
+)
+
 func TestStrangers(t *testing.T) {
-	port := []patch{{ofMaster, `value: ":9122"`, `value: ":9000"`}}
+	port := []patch{{ofMaster, variables, anotherPort}}
 	const finding = `VK309 StatefulSet/rel-valkey-master spec.template: ENTRYPOINT_CONTROL_ADDRESS ":9122" → ":9000": old and new pods do not know each other`
 	run(t, []expect{
 		{"another port", "default", nil, port, []string{finding}},
-		{"of a server alone", "standalone", nil, []patch{{ofMaster, `":9122"`, `":9000"`}}, nil},
+		{"of a server alone", "standalone", nil, port, nil},
 		{"with Sentinel", "sentinel", nil, port, []string{finding}},
 	})
 }
@@ -27,7 +32,7 @@ func TestStrangersRemedy(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			stream := rendered(t, name)
-			u := Upgrade{Old: read(t, stream), New: read(t, strings.ReplaceAll(stream, `value: ":9122"`, `value: ":9000"`))}
+			u := Upgrade{Old: read(t, stream), New: read(t, strings.ReplaceAll(stream, variables, anotherPort))}
 			found := find(t, u)
 			require.Len(t, found, 1)
 			require.Equal(t, want, found[0].Fix)

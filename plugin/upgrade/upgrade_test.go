@@ -147,7 +147,7 @@ func TestGone(t *testing.T) {
 // Replicas are those that there are.
 func TestScaled(t *testing.T) {
 	stream := rendered(t, "default")
-	changed := strings.ReplaceAll(stream, `value: ":9122"`, `value: ":9000"`)
+	changed := strings.ReplaceAll(stream, variables, anotherPort)
 	u := Upgrade{Old: read(t, stream), New: read(t, changed)}
 	require.Len(t, find(t, u), 1)
 	u.Live = read(t, strings.ReplaceAll(stream, "\n  replicas: 2\n", "\n  replicas: 0\n"))

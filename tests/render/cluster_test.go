@@ -35,7 +35,7 @@ func TestShards(t *testing.T) {
 		all := rendering{helm: helm, values: "{architecture: cluster, clusterDomain: example.org}"}.objects(t)
 		requireSound(t, all)
 		require.Equal(t, []string{
-			"ConfigMap rel-valkey-common", "ConfigMap rel-valkey-shards", "NetworkPolicy rel-valkey", "NetworkPolicy rel-valkey-tasks", "Pod rel-valkey-test",
+			"ConfigMap rel-valkey-configuration", "ConfigMap rel-valkey-shards", "NetworkPolicy rel-valkey", "NetworkPolicy rel-valkey-tasks", "Pod rel-valkey-test",
 			"PodDisruptionBudget rel-valkey-shard-0", "PodDisruptionBudget rel-valkey-shard-1", "PodDisruptionBudget rel-valkey-shard-2",
 			"Secret rel-valkey", "Secret rel-valkey-data-location", "Secret rel-valkey-key", "Service rel-valkey-cluster", "Service rel-valkey-cluster-headless", "Service rel-valkey-master",
 			"ServiceAccount rel-valkey", "ServiceAccount rel-valkey-key", "StatefulSet rel-valkey-shard-0", "StatefulSet rel-valkey-shard-1", "StatefulSet rel-valkey-shard-2",
@@ -49,9 +49,9 @@ rel-valkey-shard-2-1.rel-valkey-cluster-headless.space.svc.example.org
 `, get[*core.ConfigMap](t, all, "rel-valkey-shards").Data["peers"])
 		env := environment(server(t, shard(t, all, "1")))
 		for name, want := range map[string]string{
-			"ROLE": "shard", "MASTER": "rel-valkey-shard-1-0.rel-valkey-cluster-headless.space.svc.example.org", "BUS_PORT": "16379",
+			"ROLE": "shard", "MASTER": "rel-valkey-shard-1-0.rel-valkey-cluster-headless.space.svc.example.org",
 			"PEER_SERVICES": "rel-valkey-cluster-headless.space.svc.example.org", "FAILOVER": "true", "PROXY_ADDRESS": ":6380",
-			"DATA_VOLUME": "true", "REPLICA_VOLUMES": "true", "PERSISTENCE": "aof", "FAILBACK": "auto", "ANNOUNCE_HOST": "",
+			"DATA_VOLUME": "true", "REPLICA_VOLUMES": "true", "PERSISTENCE": "aof", "FAILBACK": "", "ANNOUNCE_HOST": "",
 		} {
 			require.Equal(t, want, env["ENTRYPOINT_"+name], name)
 		}
@@ -65,8 +65,8 @@ func TestShardsWithoutVolumes(t *testing.T) {
 	all := rendering{helm: "helm3", values: "{architecture: cluster, cluster: {persistence: {enabled: false}}}"}.objects(t)
 	set := shard(t, all, "0")
 	require.Equal(t, "8Gi", dataVolume(t, set))
-	env := environment(server(t, set))
-	require.Equal(t, "false false none never", strings.Join([]string{env["ENTRYPOINT_DATA_VOLUME"], env["ENTRYPOINT_REPLICA_VOLUMES"], env["ENTRYPOINT_PERSISTENCE"], env["ENTRYPOINT_FAILBACK"]}, " "))
+	s := settingsOf(t, set)
+	require.Equal(t, []any{false, false, "none", "never"}, []any{s.Data.Volume, s.Data.ReplicaVolumes, s.Data.Persistence, s.Election.Failback})
 }
 
 // Other numbers of shards and replicas change no existing pod, nor its volume's claim, which
@@ -152,7 +152,7 @@ func TestSettingsOfShards(t *testing.T) {
 	t.Parallel()
 	const base = "{architecture: cluster, auth: {existingSecret: own}"
 	want := rendering{helm: "helm4", values: base + "}"}.manifests(t)
-	others := `master: {persistenceMode: rdb, configuration: maxmemory 1gb, failback: never, persistence: {enabled: false}, resources: {limits: {cpu: 1}}, service: {type: NodePort, ports: {valkey: 1}}, serviceAccount: {create: true}}, replica: {replicaCount: 5, lastResort: true, persistenceMode: rdb, persistence: {enabled: true}, service: {type: NodePort}, serviceAccount: {create: true}}`
+	others := `master: {persistenceMode: rdb, failback: never, persistence: {enabled: false}, resources: {limits: {cpu: 1}}, service: {type: NodePort, ports: {valkey: 1}}, serviceAccount: {create: true}}, replica: {replicaCount: 5, lastResort: true, persistenceMode: rdb, persistence: {enabled: true}, service: {type: NodePort}, serviceAccount: {create: true}}`
 	requireText(t, want, rendering{helm: "helm4", values: base + ", " + others + "}"}.manifests(t), "it has an effect")
 	for key, value := range shared {
 		require.NotEqual(t, want, rendering{helm: "helm4", values: base + ", " + key + ": " + value + "}"}.manifests(t), key)

@@ -26,6 +26,7 @@ func TestGolden(t *testing.T) {
 				requireSound(t, all)
 				requireRestricted(t, all)
 				requireNoSecrets(t, file, got)
+				require.Empty(t, emptyLine.FindAllString(normal(got), -1), "empty lines within objects")
 				requireGolden(t, filepath.Join("testdata", caseName(file)+".golden.yaml"), normal(got))
 			})
 		}
@@ -42,19 +43,17 @@ func requireGolden(t *testing.T, path, got string) {
 	requireText(t, string(want), got, "run the tests with -update if this is as it should be")
 }
 
-var generatedPassword = regexp.MustCompile(`("valkey-password": )"[A-Za-z0-9+/]{43}="`)
+var (
+	generatedPassword = regexp.MustCompile(`("valkey-password": )"[A-Za-z0-9+/]{43}="`)
+	betweenObjects    = regexp.MustCompile(`\s*\n---\n`)
+	emptyLine         = regexp.MustCompile(`.*\n *\n.*`)
+)
 
 // normal removes what may differ: a generated password, and the empty lines that
 // Helm 4 adds.
 func normal(manifests string) string {
 	manifests = generatedPassword.ReplaceAllString(manifests, `$1"<generated>"`)
-	var lines []string
-	for line := range strings.Lines(manifests) {
-		if strings.TrimSpace(line) != "" {
-			lines = append(lines, line)
-		}
-	}
-	return strings.TrimRight(strings.Join(lines, ""), "\n") + "\n"
+	return strings.TrimSpace(betweenObjects.ReplaceAllString(manifests, "\n---\n")) + "\n"
 }
 
 // requireNoSecrets fails if the passwords of the example values are anywhere as

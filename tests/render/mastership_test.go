@@ -139,15 +139,11 @@ sentinel: {replicaCount: null, announceHostnames: null, service: null, persisten
 func TestMastershipEnvironment(t *testing.T) {
 	t.Parallel()
 	defaults := map[string]string{
-		"PROXY_ADDRESS": ":6380", "PROXY_HOLD_TIMEOUT": "5s", "PROXY_MAX_CONNECTIONS": "10000", "PROXY_MAX_STALENESS": "",
-		"DURABILITY": "async", "DURABILITY_TIMEOUT": "", "FAILBACK": "auto", "FAILBACK_AFTER": "60s",
-		"FAILOVER": "true", "FAILOVER_POLICY": "safe",
-		"MIN_REPLICAS_TO_WRITE": "0", "EMPTY_MASTER": "", "GRACE_PERIOD": "600s",
+		"PROXY_ADDRESS": ":6380", "PROXY_HOLD_TIMEOUT": "", "PROXY_MAX_CONNECTIONS": "", "PROXY_MAX_STALENESS": "",
+		"DURABILITY": "", "DURABILITY_TIMEOUT": "", "FAILBACK": "", "FAILBACK_AFTER": "",
+		"FAILOVER": "true", "FAILOVER_POLICY": "", "MIN_REPLICAS_TO_WRITE": "", "EMPTY_MASTER": "", "GRACE_PERIOD": "600s",
 	}
-	without := map[string]string{
-		"PROXY_ADDRESS": "", "PROXY_HOLD_TIMEOUT": "", "PROXY_MAX_CONNECTIONS": "",
-		"DURABILITY": "", "FAILBACK": "", "FAILBACK_AFTER": "", "FAILOVER": "", "FAILOVER_POLICY": "", "GRACE_PERIOD": "60s",
-	}
+	without := map[string]string{"PROXY_ADDRESS": "", "FAILOVER": "", "GRACE_PERIOD": "60s"}
 	for name, c := range map[string]struct {
 		values string
 		want   map[string]string // other than the defaults
@@ -157,16 +153,17 @@ func TestMastershipEnvironment(t *testing.T) {
 		"standalone": {"architecture: standalone", without},
 		"the proxy": {"{containerPorts: {proxy: 7000}, timeouts: {hold: 1m}, proxy: {maxConnections: 1000000}}",
 			map[string]string{"PROXY_ADDRESS": ":7000", "PROXY_HOLD_TIMEOUT": "1m", "PROXY_MAX_CONNECTIONS": "1000000"}},
-		"reads":    {"proxy: {readFrom: replica}", map[string]string{"PROXY_MAX_STALENESS": "3s"}},
-		"failback": {"master: {failback: never}", map[string]string{"FAILBACK": "never", "FAILBACK_AFTER": ""}},
+		"reads":          {"proxy: {readFrom: replica}", map[string]string{"PROXY_MAX_STALENESS": "3s"}},
+		"failback later": {"timeouts: {failback: 5m}", map[string]string{"FAILBACK_AFTER": "5m"}},
+		"failback":       {"{master: {failback: never}, timeouts: {failback: 5m}}", map[string]string{"FAILBACK": "never"}},
 		"durability": {"{durability: replicated, timeouts: {durability: 1s}, minReplicasToWrite: 2}",
 			map[string]string{"DURABILITY": "replicated", "DURABILITY_TIMEOUT": "1s", "MIN_REPLICAS_TO_WRITE": "2"}},
-		"a fixed master":     {"failover: {enabled: false, policy: available}", map[string]string{"EMPTY_MASTER": "start", "FAILOVER": "", "FAILOVER_POLICY": ""}},
-		"before a promotion": {"externalMaster: {host: old}", map[string]string{"FAILOVER": "", "FAILOVER_POLICY": ""}},
+		"a fixed master":     {"failover: {enabled: false, policy: available}", map[string]string{"EMPTY_MASTER": "start", "FAILOVER": ""}},
+		"before a promotion": {"externalMaster: {host: old}", map[string]string{"FAILOVER": ""}},
 		"without volumes": {"{failover: {policy: available}, master: {persistence: {enabled: false}}}",
-			map[string]string{"FAILOVER_POLICY": "available", "FAILBACK": "never", "FAILBACK_AFTER": ""}},
+			map[string]string{"FAILOVER_POLICY": "available", "FAILBACK": "never"}},
 		"a fixed master without a volume": {"{failover: {enabled: false}, master: {persistence: {enabled: false}}}",
-			map[string]string{"FAILOVER": "", "FAILOVER_POLICY": ""}},
+			map[string]string{"FAILOVER": ""}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -4,6 +4,7 @@ package render
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -44,12 +45,10 @@ func TestSentinelEnvironment(t *testing.T) {
 		want   map[string]string
 	}{
 		"defaults": {"sentinel: {enabled: true}", map[string]string{
-			"SENTINELS_FILE": "/etc/valkey/topology/sentinels", "SENTINEL_PORT": "26379", "SENTINEL_NAME": "mymaster",
-			"SENTINEL_DOWN_AFTER": "1500ms",
+			"SENTINELS_FILE": "/etc/valkey/topology/sentinels", "SENTINEL_PORT": "", "SENTINEL_NAME": "", "SENTINEL_DOWN_AFTER": "",
 		}},
 		"without values": {"{containerPorts: {sentinel: null}, sentinel: {enabled: true, quorum: null, masterSet: null, downAfterMilliseconds: null}}", map[string]string{
-			"SENTINELS_FILE": "/etc/valkey/topology/sentinels", "SENTINEL_PORT": "26379", "SENTINEL_NAME": "mymaster",
-			"SENTINEL_DOWN_AFTER": "1500ms",
+			"SENTINELS_FILE": "/etc/valkey/topology/sentinels", "SENTINEL_PORT": "", "SENTINEL_NAME": "", "SENTINEL_DOWN_AFTER": "",
 		}},
 		"others": {"{containerPorts: {sentinel: 5000}, sentinel: {enabled: true, replicaCount: 4, masterSet: \"1\", downAfterMilliseconds: 3600000}}", map[string]string{
 			"SENTINELS_FILE": "/etc/valkey/topology/sentinels", "SENTINEL_PORT": "5000", "SENTINEL_NAME": "1",
@@ -107,9 +106,7 @@ func TestSentinelPods(t *testing.T) {
 	c := server(t, set)
 	require.Equal(t, []string{"/opt/entrypoint/entrypoint", "run"}, c.Command)
 	require.Equal(t, []string{
-		"BOOTSTRAP_WAIT", "CLUSTER_ID", "CONTROL_ADDRESS", "DATA_VOLUME", "GRACE_PERIOD", "HTTP_ADDRESS", "KEY_FILE", "LOG_LEVEL", "MASTER", "PASSWORD_FILE", "PASSWORD_OVERLAP",
-		"PEERS_FILE", "PEER_SERVICES", "POD_IP", "POD_NAME", "PORT", "ROLE", "SENTINELS_FILE", "SENTINEL_DOWN_AFTER",
-		"SENTINEL_NAME", "SENTINEL_PORT", "SERVER", "USERS_FILES",
+		"CLUSTER_ID", "KEY_FILE", "MASTER", "PASSWORD_FILE", "PEERS_FILE", "PEER_SERVICES", "POD_IP", "POD_NAME", "ROLE", "SENTINELS_FILE", "SERVER", "USERS_FILES",
 	}, variables(c))
 	require.Equal(t, []string{"sentinel", "http", "control"}, portNames(c))
 	var mounts []string
@@ -232,9 +229,9 @@ func TestMasters(t *testing.T) {
 			all := rendering{values: c.values}.objects(t)
 			requireSound(t, all)
 			for _, set := range []*apps.StatefulSet{master(t, all), replica(t, all)} {
-				env := environment(server(t, set))
-				require.Equal(t, c.failback, env["ENTRYPOINT_FAILBACK"], set.Name)
-				require.Equal(t, c.volumes, env["ENTRYPOINT_REPLICA_VOLUMES"], set.Name)
+				s := settingsOf(t, set)
+				require.Equal(t, c.failback, s.Election.Failback, set.Name)
+				require.Equal(t, c.volumes, strconv.FormatBool(s.Data.ReplicaVolumes), set.Name)
 			}
 		})
 	}
@@ -252,7 +249,7 @@ func TestSentinelPersistence(t *testing.T) {
 		t.Run(values, func(t *testing.T) {
 			set := statefulSet(t, rendering{values: values}.objects(t), "sentinel")
 			require.Equal(t, want[0], dataVolume(t, set))
-			require.Equal(t, want[1], environment(server(t, set))["ENTRYPOINT_DATA_VOLUME"])
+			require.Equal(t, want[1], strconv.FormatBool(settingsOf(t, set).Data.Volume))
 		})
 	}
 }

@@ -69,7 +69,7 @@ func TestClientCertificates(t *testing.T) {
 		`"no"`: "no", "no": "no", "false": "no", "null": "no", "optional": "optional", `"yes"`: "yes", "yes": "yes", "true": "yes",
 	} {
 		all := rendering{helm: "helm4", values: "{tls: {enabled: true, existingSecret: own, authClients: " + value + "}}"}.objects(t)
-		require.Equal(t, want, environment(server(t, master(t, all)))["ENTRYPOINT_TLS_CLIENTS"], value)
+		require.Equal(t, want, settingsOf(t, master(t, all)).TLS.Clients, value)
 	}
 }
 
@@ -99,9 +99,9 @@ sentinel: {enabled: true}
 		for _, role := range []string{"master", "replica", "sentinel"} {
 			set := statefulSet(t, all, role)
 			env := environment(server(t, set))
-			require.Equal(t, []string{"/run/secrets/tls/server.crt", "/run/secrets/tls/server.key", "/run/secrets/tls/root.crt", "6390", "26390", "true"}, []string{
+			require.Equal(t, []string{"/run/secrets/tls/server.crt", "/run/secrets/tls/server.key", "/run/secrets/tls/root.crt", "true"}, []string{
 				env["ENTRYPOINT_TLS_CERT_FILE"], env["ENTRYPOINT_TLS_KEY_FILE"], env["ENTRYPOINT_TLS_CA_FILE"],
-				env["ENTRYPOINT_TLS_PORT"], env["ENTRYPOINT_SENTINEL_TLS_PORT"], env["ENTRYPOINT_TLS_PLAINTEXT"],
+				env["ENTRYPOINT_TLS_PLAINTEXT"],
 			})
 			require.Equal(t, "rel-own", certificateSecret(t, set.Spec.Template.Spec))
 			require.True(t, settingsOf(t, set).TLS.Plaintext)

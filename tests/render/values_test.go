@@ -4,6 +4,7 @@ package render
 
 import (
 	"encoding/base64"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -54,7 +55,7 @@ func TestPersistence(t *testing.T) {
 			} {
 				env := environment(server(t, set))
 				require.Equal(t, want[0], env["ENTRYPOINT_PERSISTENCE"])
-				require.Equal(t, want[2], env["ENTRYPOINT_DATA_VOLUME"])
+				require.Equal(t, want[2], strconv.FormatBool(settingsOf(t, set).Data.Volume))
 				require.Equal(t, want[1], dataVolume(t, set))
 			}
 		})

@@ -1,7 +1,7 @@
 id: VK119
 title: A name that the pod already uses
 check: |
-  {{- $volumes := list "backup-credentials" "certificate" "common-configuration" "data" "entrypoint" "external-certificate" "external-password" "location" "password" "role-configuration" "run" "secret-configuration" "topology" "users" }}
+  {{- $volumes := list "backup-credentials" "certificate" "configuration" "data" "entrypoint" "external-certificate" "external-password" "location" "password" "run" "topology" "users" }}
   {{- range $role := splitList "," (include "valkey.roles" .) }}
   {{- $values := get $.Values $role | default dict }}
   {{- range $i, $volume := get $values "extraVolumes" | default list }}

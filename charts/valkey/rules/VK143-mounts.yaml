@@ -1,8 +1,8 @@
 id: VK143
 title: A mount that Kubernetes refuses
 check: |
-  {{- $volumes := list "common-configuration" "data" "entrypoint" "location" "password" "role-configuration" "run" "secret-configuration" "topology" "users" }}
-  {{- $taken := list "/data" "/etc/valkey/common" "/etc/valkey/location" "/etc/valkey/role" "/etc/valkey/topology" "/opt/entrypoint" "/run/secrets/users" "/run/secrets/valkey" "/run/valkey" }}
+  {{- $volumes := list "configuration" "data" "entrypoint" "location" "password" "run" "topology" "users" }}
+  {{- $taken := list "/data" "/etc/valkey/configuration" "/etc/valkey/location" "/etc/valkey/topology" "/opt/entrypoint" "/run/secrets/users" "/run/secrets/valkey" "/run/valkey" }}
   {{- if include "valkey.tls" . }}
   {{- $volumes = append $volumes "certificate" }}
   {{- $taken = append $taken "/run/secrets/tls" }}

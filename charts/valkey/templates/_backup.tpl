@@ -26,21 +26,13 @@
 {{/* valkey.storeEnvironment: the entrypoint's settings for the store */}}
 {{- define "valkey.storeEnvironment" -}}
 {{- $store := include "valkey.store" . | fromJson -}}
-- name: ENTRYPOINT_BACKUP_BUCKET
-  value: {{ $store.bucket | quote }}
-{{- if ne $store.kind "s3" }}
-- name: ENTRYPOINT_BACKUP_STORE
-  value: {{ $store.kind | quote }}
-{{- end }}
-{{- range $name, $value := dict "ENDPOINT" $store.endpoint "REGION" $store.region "FOLDER" (trimAll "/" ($store.prefix | default "")) }}
-{{- with $value }}
-- name: ENTRYPOINT_BACKUP_{{ $name }}
-  value: {{ . | quote }}
-{{- end }}
-{{- end }}
+BACKUP_BUCKET: {{ $store.bucket | quote }}
+BACKUP_STORE: {{ $store.kind | quote }}
+BACKUP_ENDPOINT: {{ $store.endpoint | quote }}
+BACKUP_REGION: {{ $store.region | quote }}
+BACKUP_FOLDER: {{ $store.prefix | default "" | trimAll "/" | quote }}
 {{- if $store.existingSecret }}
-- name: ENTRYPOINT_BACKUP_SECRET_DIR
-  value: /run/secrets/backup
+BACKUP_SECRET_DIR: /run/secrets/backup
 {{- end }}
 {{- end -}}
 
@@ -83,8 +75,6 @@
 {{- define "valkey.backupEnvironment" -}}
 {{- include "valkey.podEnvironment" (dict "root" . "role" "backup") }}
 {{ include "valkey.storeEnvironment" . }}
-- name: ENTRYPOINT_BACKUP_KEEP
-  value: {{ int .Values.backup.keep | quote }}
-- name: ENTRYPOINT_BACKUP_ENCRYPT
-  value: {{ .Values.backup.encrypt | quote }}
+BACKUP_KEEP: {{ int .Values.backup.keep | quote }}
+BACKUP_ENCRYPT: {{ .Values.backup.encrypt | quote }}
 {{- end -}}

@@ -10,23 +10,28 @@
 {{- $values.persistenceMode | default $mode -}}
 {{- end -}}
 
-{{/* valkey.roleConfiguration: dict "role": `true` if its pods read configuration of their own, or nothing */}}
-{{- define "valkey.roleConfiguration" -}}
+{{/*
+valkey.configurations: dict "root" "role": the files that the role's servers read, in this order, as a JSON list. Each
+has a "file" name, and comes from the user's "existing" object of a "kind", or else has a "text".
+*/}}
+{{- define "valkey.configurations" -}}
+{{- $values := .root.Values -}}
+{{- $all := list (dict "file" "common.conf" "text" $values.commonConfiguration "kind" "configMap" "existing" $values.existingConfigmap) -}}
 {{- if has .role (list "master" "replica") -}}
-true
+{{- $own := index $values .role -}}
+{{- $all = append $all (dict "file" (printf "%s.conf" .role) "text" $own.configuration "kind" "configMap" "existing" $own.existingConfigmap) -}}
 {{- end -}}
+{{- with $values.existingConfigSecret -}}
+{{- $all = append $all (dict "file" "secret.conf" "kind" "secret" "existing" .) -}}
+{{- end -}}
+{{- toJson $all -}}
 {{- end -}}
 
-{{/* valkey.configFiles: dict "root" "role": the files for the server, in the order in which it reads them */}}
+{{/* valkey.configFiles: dict "root" "role": the paths of these files, by comma */}}
 {{- define "valkey.configFiles" -}}
-{{- $files := list "/etc/valkey/common/valkey.conf" -}}
-{{- if include "valkey.roleConfiguration" . -}}
-{{- $files = append $files "/etc/valkey/role/valkey.conf" -}}
+{{- range $i, $_ := include "valkey.configurations" . | fromJsonArray -}}
+{{ if $i }},{{ end }}/etc/valkey/configuration/{{ .file }}
 {{- end -}}
-{{- if .root.Values.existingConfigSecret -}}
-{{- $files = append $files "/etc/valkey/secret/valkey.conf" -}}
-{{- end -}}
-{{- join "," $files -}}
 {{- end -}}
 
 {{/*
@@ -52,13 +57,14 @@ of peers, not over the password. That of an external master goes through scrypt,
 with the release: an annotation is no place for a fast hash of it.
 */}}
 {{- define "valkey.checksums" -}}
-{{- $values := index .root.Values .role -}}
-{{- $server := ne .role "sentinel" -}}
-{{- if and $server (not .root.Values.existingConfigmap) }}
-checksum/common-configuration: {{ include "valkey.startLines" (dict "root" .root "text" .root.Values.commonConfiguration) | sha256sum | trunc 32 | quote }}
-{{- end }}
-{{- if and (include "valkey.roleConfiguration" .) (not $values.existingConfigmap) }}
-checksum/role-configuration: {{ include "valkey.startLines" (dict "root" .root "text" $values.configuration) | sha256sum | trunc 32 | quote }}
+{{- $lines := "" -}}
+{{- if ne .role "sentinel" -}}
+{{- range include "valkey.configurations" . | fromJsonArray -}}
+{{- $lines = print $lines (include "valkey.startLines" (dict "root" $.root "text" .text)) -}}
+{{- end -}}
+{{- end -}}
+{{- with $lines }}
+checksum/configuration: {{ sha256sum . | trunc 32 | quote }}
 {{- end }}
 {{- if and (include "valkey.follows" .) (include "valkey.externalSecret" .root) (not .root.Values.externalMaster.existingSecret) }}
 checksum/external-password: {{ derivePassword 1 "maximum" (toString .root.Values.externalMaster.password) .root.Release.Name (include "valkey.namespace" .root) | sha256sum | trunc 32 | quote }}

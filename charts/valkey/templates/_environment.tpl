@@ -1,14 +1,70 @@
 {{/*
-valkey.environment: dict "root" "role" "values": the entrypoint's settings. Another order
-of them would restart all pods.
+The entrypoint's settings. Helpers write them as `NAME: value`, and valkey.variables turns them into
+environment variables.
 */}}
+
+{{/*
+valkey.defaultSettings: the entrypoint's own defaults, which need no variable. A test in entrypoint/settings
+checks them. PERSISTENCE and TLS_PLAINTEXT are always set, because the checks of upgrades read them.
+*/}}
+{{- define "valkey.defaultSettings" }}
+BACKUP_ENCRYPT: "false"
+BACKUP_KEEP: "7"
+BACKUP_STORE: "s3"
+BOOTSTRAP_WAIT: "30s"
+BUS_PORT: "16379"
+CONTROL_ADDRESS: ":9122"
+DATA_VOLUME: "false"
+DURABILITY: "async"
+DURABILITY_TIMEOUT: "2s"
+FAILBACK: "auto"
+FAILBACK_AFTER: "60s"
+FAILOVER_POLICY: "safe"
+GRACE_PERIOD: "30s"
+HTTP_ADDRESS: ":9121"
+LOG_LEVEL: "info"
+MAXMEMORY_PERCENT: "75"
+MAX_LAG: "10s"
+MIN_REPLICAS_TO_WRITE: "0"
+PASSWORD_OVERLAP: "1h"
+PORT: "6379"
+PROXY_HOLD_TIMEOUT: "5s"
+PROXY_MAX_CONNECTIONS: "10000"
+REPLICA_VOLUMES: "false"
+SENTINEL_DOWN_AFTER: "1500ms"
+SENTINEL_NAME: "mymaster"
+SENTINEL_PORT: "26379"
+SENTINEL_QUORUM: "0"
+SENTINEL_TLS_PORT: "26390"
+TLS_CLIENTS: "no"
+TLS_PORT: "6390"
+{{ end -}}
+
+{{/* valkey.variables: settings → a container's `env`, sorted, without those that are empty or the default */}}
+{{- define "valkey.variables" -}}
+{{- $defaults := include "valkey.defaultSettings" . | fromYaml -}}
+- name: ENTRYPOINT_POD_NAME
+  valueFrom:
+    fieldRef:
+      fieldPath: metadata.name
+- name: ENTRYPOINT_POD_IP
+  valueFrom:
+    fieldRef:
+      fieldPath: status.podIP
+{{- range $name, $value := fromYaml . }}
+{{- if and $value (ne $value (get $defaults $name)) }}
+- name: ENTRYPOINT_{{ $name }}
+  value: {{ quote $value }}
+{{- end }}
+{{- end }}
+{{- end -}}
+
+{{/* valkey.environment: dict "root" "role" "values": the settings of a role's pods */}}
 {{- define "valkey.environment" -}}
 {{ include "valkey.podEnvironment" . }}
 {{- if eq .role "sentinel" }}
-- name: ENTRYPOINT_DATA_VOLUME
-  value: {{ .values.persistence.enabled | quote }}
-- name: ENTRYPOINT_BOOTSTRAP_WAIT
-  value: {{ (.root.Values.timeouts | default dict).missingPods | default "30s" | quote }}
+DATA_VOLUME: {{ .values.persistence.enabled | quote }}
+BOOTSTRAP_WAIT: {{ (.root.Values.timeouts | default dict).missingPods | quote }}
 {{- else }}
 {{ include "valkey.serverEnvironment" . }}
 {{- end }}
@@ -16,13 +72,10 @@ of them would restart all pods.
 {{ include "valkey.sentinelEnvironment" .root }}
 {{- end }}
 {{- if include "valkey.announceHostnames" . }}
-- name: ENTRYPOINT_ANNOUNCE_HOST
-  value: {{ printf "$(ENTRYPOINT_POD_NAME).%s" (include "valkey.announcedDomain" .) | quote }}
+ANNOUNCE_HOST: {{ printf "$(ENTRYPOINT_POD_NAME).%s" (include "valkey.announcedDomain" .) | quote }}
 {{- end }}
-- name: ENTRYPOINT_GRACE_PERIOD
-  value: {{ include "valkey.gracePeriod" . | printf "%ss" | quote }}
-- name: ENTRYPOINT_LOG_LEVEL
-  value: {{ .root.Values.entrypoint.logLevel | default "info" | quote }}
+GRACE_PERIOD: {{ include "valkey.gracePeriod" . | printf "%ss" | quote }}
+LOG_LEVEL: {{ .root.Values.entrypoint.logLevel | quote }}
 {{- end -}}
 
 {{/*
@@ -55,58 +108,35 @@ Sentinels are told of each other by the same names as clients, and stay inside.
 {{- define "valkey.podEnvironment" -}}
 {{- $root := .root -}}
 {{- $fullname := include "valkey.fullname" $root -}}
-- name: ENTRYPOINT_POD_NAME
-  valueFrom:
-    fieldRef:
-      fieldPath: metadata.name
-- name: ENTRYPOINT_POD_IP
-  valueFrom:
-    fieldRef:
-      fieldPath: status.podIP
-- name: ENTRYPOINT_ROLE
-  value: {{ eq .role "cluster" | ternary "shard" .role }}
-- name: ENTRYPOINT_CLUSTER_ID
-  value: {{ printf "%s/%s" (include "valkey.namespace" $root) $fullname | quote }}
+ROLE: {{ eq .role "cluster" | ternary "shard" .role }}
+CLUSTER_ID: {{ printf "%s/%s" (include "valkey.namespace" $root) $fullname | quote }}
 {{- if or (ne $root.Values.architecture "standalone") (eq .role "backup") }}
 {{- $first := eq .role "cluster" | ternary (dict "role" "cluster" "shard" .shard) (dict "role" "master") }}
-- name: ENTRYPOINT_MASTER
-  value: {{ include "valkey.podDomainName" (merge (dict "root" $root "ordinal" 0) $first) | quote }}
+MASTER: {{ include "valkey.podDomainName" (merge (dict "root" $root "ordinal" 0) $first) | quote }}
 {{- end }}
 {{- if ne $root.Values.architecture "standalone" }}
-- name: ENTRYPOINT_PEERS_FILE
-  value: /etc/valkey/topology/peers
+PEERS_FILE: /etc/valkey/topology/peers
 {{- end }}
 {{- if and (ne $root.Values.architecture "standalone") (ne .role "backup") }}
-- name: ENTRYPOINT_PEER_SERVICES
-  value: {{ include "valkey.headlessServices" (dict "root" $root "roles" (eq .role "cluster" | ternary (list "cluster") (list "master" "replica"))) | quote }}
+PEER_SERVICES: {{ include "valkey.headlessServices" (dict "root" $root "roles" (eq .role "cluster" | ternary (list "cluster") (list "master" "replica"))) | quote }}
 {{- end }}
 {{- if ne ($root.Values.engine | default "auto") "auto" }}
-- name: ENTRYPOINT_SERVER
-  value: {{ printf "%s-server" $root.Values.engine | quote }}
+SERVER: {{ printf "%s-server" $root.Values.engine | quote }}
 {{- end }}
-- name: ENTRYPOINT_PORT
-  value: {{ int $root.Values.containerPorts.valkey | quote }}
+PORT: {{ int $root.Values.containerPorts.valkey | quote }}
 {{- if eq .role "cluster" }}
-- name: ENTRYPOINT_BUS_PORT
-  value: {{ include "valkey.busPort" $root | quote }}
+BUS_PORT: {{ include "valkey.busPort" $root | quote }}
 {{- end }}
-- name: ENTRYPOINT_HTTP_ADDRESS
-  value: {{ printf ":%d" (int $root.Values.containerPorts.http) | quote }}
+HTTP_ADDRESS: {{ printf ":%d" (int $root.Values.containerPorts.http) | quote }}
 {{- if and $root.Values.metrics.redisExporterNames (ne .role "sentinel") }}
-- name: ENTRYPOINT_EXPORTER_NAMES
-  value: "true"
+EXPORTER_NAMES: "true"
 {{- end }}
-- name: ENTRYPOINT_CONTROL_ADDRESS
-  value: {{ printf ":%d" (int $root.Values.containerPorts.control) | quote }}
-- name: ENTRYPOINT_KEY_FILE
-  value: /run/secrets/valkey/key
+CONTROL_ADDRESS: {{ printf ":%d" (int $root.Values.containerPorts.control) | quote }}
+KEY_FILE: /run/secrets/valkey/key
 {{- if and $root.Values.auth.enabled (ne .role "backup") }}
-- name: ENTRYPOINT_PASSWORD_FILE
-  value: /run/secrets/valkey/password
-- name: ENTRYPOINT_PASSWORD_OVERLAP
-  value: {{ ($root.Values.auth.rotation | default dict).overlap | default "1h" | quote }}
-- name: ENTRYPOINT_USERS_FILES
-  value: {{ include "valkey.usersFiles" $root | quote }}
+PASSWORD_FILE: /run/secrets/valkey/password
+PASSWORD_OVERLAP: {{ ($root.Values.auth.rotation | default dict).overlap | quote }}
+USERS_FILES: {{ include "valkey.usersFiles" $root | quote }}
 {{- end }}
 {{- if include "valkey.tls" $root }}
 {{ include "valkey.tlsEnvironment" $root }}
@@ -118,34 +148,23 @@ Sentinels are told of each other by the same names as clients, and stay inside.
 {{- $root := .root -}}
 {{- $values := .values -}}
 {{- $timeouts := $root.Values.timeouts | default dict -}}
-- name: ENTRYPOINT_LOCATION_FILE
-  value: {{ printf "/etc/valkey/location/%s" (include "valkey.locationName" $root) | quote }}
+LOCATION_FILE: {{ printf "/etc/valkey/location/%s" (include "valkey.locationName" $root) | quote }}
 {{- if ne $root.Values.architecture "standalone" }}
-- name: ENTRYPOINT_PREVIOUS_SERVICES
-  value: {{ include "valkey.headlessServices" (dict "root" $root "roles" (eq .role "cluster" | ternary (list "master" "replica") (list "cluster"))) | quote }}
+PREVIOUS_SERVICES: {{ include "valkey.headlessServices" (dict "root" $root "roles" (eq .role "cluster" | ternary (list "master" "replica") (list "cluster"))) | quote }}
 {{- end }}
-- name: ENTRYPOINT_CONFIG_FILES
-  value: {{ include "valkey.configFiles" . | quote }}
+CONFIG_FILES: {{ include "valkey.configFiles" . | quote }}
 {{- if not (kindIs "invalid" $root.Values.maxmemoryPercent) }}
-- name: ENTRYPOINT_MAXMEMORY_PERCENT
-  value: {{ int $root.Values.maxmemoryPercent | quote }}
+MAXMEMORY_PERCENT: {{ int $root.Values.maxmemoryPercent | quote }}
 {{- end }}
-- name: ENTRYPOINT_PERSISTENCE
-  value: {{ include "valkey.persistenceMode" . | quote }}
-- name: ENTRYPOINT_DATA_VOLUME
-  value: {{ $values.persistence.enabled | quote }}
-- name: ENTRYPOINT_REPLICA_VOLUMES
-  value: {{ include "valkey.replicaVolumes" $root | quote }}
+PERSISTENCE: {{ include "valkey.persistenceMode" . | quote }}
+DATA_VOLUME: {{ $values.persistence.enabled | quote }}
+REPLICA_VOLUMES: {{ include "valkey.replicaVolumes" $root | quote }}
 {{- if and (eq (toString ($root.Values.failover | default dict).policy) "available") (not (include "valkey.failover" $root)) }}
-- name: ENTRYPOINT_EMPTY_MASTER
-  value: start
+EMPTY_MASTER: start
 {{- end }}
-- name: ENTRYPOINT_BOOTSTRAP_WAIT
-  value: {{ $timeouts.missingPods | default "30s" | quote }}
-- name: ENTRYPOINT_MAX_LAG
-  value: {{ $timeouts.replicaLag | default "10s" | quote }}
-- name: ENTRYPOINT_MIN_REPLICAS_TO_WRITE
-  value: {{ int $root.Values.minReplicasToWrite | quote }}
+BOOTSTRAP_WAIT: {{ $timeouts.missingPods | quote }}
+MAX_LAG: {{ $timeouts.replicaLag | quote }}
+MIN_REPLICAS_TO_WRITE: {{ int $root.Values.minReplicasToWrite | quote }}
 {{- if eq (include "valkey.routing" $root) "proxy" }}
 {{ include "valkey.mastershipEnvironment" $root }}
 {{- end }}
@@ -153,13 +172,11 @@ Sentinels are told of each other by the same names as clients, and stay inside.
 {{ include "valkey.externalEnvironment" $root }}
 {{- end }}
 {{- with ($root.Values.restore | default dict).from }}
-- name: ENTRYPOINT_RESTORE_FROM
-  value: {{ . | quote }}
+RESTORE_FROM: {{ . | quote }}
 {{ include "valkey.storeEnvironment" $root }}
 {{- end }}
 {{- if and (eq .role "replica") (include "valkey.failover" $root) $values.lastResort }}
-- name: ENTRYPOINT_PRIORITY
-  value: "0"
+PRIORITY: "0"
 {{- end }}
 {{- end -}}
 
@@ -167,25 +184,17 @@ Sentinels are told of each other by the same names as clients, and stay inside.
 {{- define "valkey.externalEnvironment" -}}
 {{- $external := .Values.externalMaster -}}
 {{- $host := contains ":" $external.host | ternary (printf "[%s]" $external.host) $external.host -}}
-- name: ENTRYPOINT_EXTERNAL_MASTER
-  value: {{ printf "%s:%d" $host ($external.port | default 6379 | int) | quote }}
+EXTERNAL_MASTER: {{ printf "%s:%d" $host ($external.port | default 6379 | int) | quote }}
 {{- if gt (int $external.shards) 1 }}
-- name: ENTRYPOINT_EXTERNAL_SHARDS
-  value: {{ $external.shards | int | quote }}
+EXTERNAL_SHARDS: {{ $external.shards | int | quote }}
 {{- end }}
-{{- with $external.username }}
-- name: ENTRYPOINT_EXTERNAL_USERNAME
-  value: {{ . | quote }}
-{{- end }}
+EXTERNAL_USERNAME: {{ $external.username | quote }}
 {{- if include "valkey.externalSecret" . }}
-- name: ENTRYPOINT_EXTERNAL_PASSWORD_FILE
-  value: /run/secrets/external/password
+EXTERNAL_PASSWORD_FILE: /run/secrets/external/password
 {{- end }}
 {{- if include "valkey.externalTlsSecret" . }}
-- name: ENTRYPOINT_EXTERNAL_CA_FILE
-  value: {{ $external.tls.certCAFilename | default "ca.crt" | printf "/run/secrets/external-tls/%s" | quote }}
-- name: ENTRYPOINT_EXTERNAL_TLS_NAMES
-  value: {{ $external.tls.serverName | default (include "valkey.externalNames" .) | quote }}
+EXTERNAL_CA_FILE: {{ $external.tls.certCAFilename | default "ca.crt" | printf "/run/secrets/external-tls/%s" | quote }}
+EXTERNAL_TLS_NAMES: {{ $external.tls.serverName | default (include "valkey.externalNames" .) | quote }}
 {{- end }}
 {{- end -}}
 
@@ -222,55 +231,37 @@ certificate often only the full one.
 {{- $failover := .Values.failover | default dict -}}
 {{- $durability := .Values.durability | default "async" -}}
 {{- $failback := include "valkey.failback" . -}}
-- name: ENTRYPOINT_PROXY_ADDRESS
-  value: {{ include "valkey.proxyPort" . | printf ":%s" | quote }}
-- name: ENTRYPOINT_PROXY_HOLD_TIMEOUT
-  value: {{ $timeouts.hold | default "5s" | quote }}
-- name: ENTRYPOINT_PROXY_MAX_CONNECTIONS
-  value: {{ int ($proxy.maxConnections | default 10000) | quote }}
+PROXY_ADDRESS: {{ include "valkey.proxyPort" . | printf ":%s" | quote }}
+PROXY_HOLD_TIMEOUT: {{ $timeouts.hold | quote }}
+PROXY_MAX_CONNECTIONS: {{ int ($proxy.maxConnections | default 10000) | quote }}
 {{- if eq ($proxy.readFrom | default "master") "replica" }}
-- name: ENTRYPOINT_PROXY_MAX_STALENESS
-  value: {{ $timeouts.staleReads | default "3s" | quote }}
+PROXY_MAX_STALENESS: {{ $timeouts.staleReads | default "3s" | quote }}
 {{- end }}
-- name: ENTRYPOINT_DURABILITY
-  value: {{ $durability }}
+DURABILITY: {{ $durability }}
 {{- if eq $durability "replicated" }}
-- name: ENTRYPOINT_DURABILITY_TIMEOUT
-  value: {{ $timeouts.durability | default "2s" | quote }}
+DURABILITY_TIMEOUT: {{ $timeouts.durability | quote }}
 {{- end }}
-- name: ENTRYPOINT_FAILBACK
-  value: {{ $failback }}
+FAILBACK: {{ $failback }}
 {{- if and (eq $failback "auto") (ne .Values.architecture "cluster") }}
-- name: ENTRYPOINT_FAILBACK_AFTER
-  value: {{ $timeouts.failback | default "60s" | quote }}
+FAILBACK_AFTER: {{ $timeouts.failback | quote }}
 {{- end }}
 {{- if include "valkey.failover" . }}
-- name: ENTRYPOINT_FAILOVER
-  value: "true"
-- name: ENTRYPOINT_FAILOVER_POLICY
-  value: {{ $failover.policy | default "safe" }}
+FAILOVER: "true"
+FAILOVER_POLICY: {{ $failover.policy | quote }}
 {{- end }}
 {{- end -}}
 
 {{/* valkey.sentinelEnvironment: what all pods are told of the Sentinels */}}
 {{- define "valkey.sentinelEnvironment" -}}
-- name: ENTRYPOINT_SENTINELS_FILE
-  value: /etc/valkey/topology/sentinels
-- name: ENTRYPOINT_SENTINEL_PORT
-  value: {{ include "valkey.sentinelPort" . | quote }}
+SENTINELS_FILE: /etc/valkey/topology/sentinels
+SENTINEL_PORT: {{ include "valkey.sentinelPort" . | quote }}
 {{- if include "valkey.tls" . }}
-- name: ENTRYPOINT_SENTINEL_TLS_PORT
-  value: {{ include "valkey.tlsPort" (dict "root" . "role" "sentinel") | quote }}
+SENTINEL_TLS_PORT: {{ include "valkey.tlsPort" (dict "root" . "role" "sentinel") | quote }}
 {{- end }}
-- name: ENTRYPOINT_SENTINEL_NAME
-  value: {{ .Values.sentinel.masterSet | default "mymaster" | quote }}
-{{- /* Most is counted by the Sentinels themselves: another number of Sentinels restarts none. */}}
-{{- with int (.Values.sentinel | default dict).quorum }}
-- name: ENTRYPOINT_SENTINEL_QUORUM
-  value: {{ . | quote }}
-{{- end }}
-- name: ENTRYPOINT_SENTINEL_DOWN_AFTER
-  value: {{ printf "%dms" (.Values.sentinel.downAfterMilliseconds | default 1500 | int) | quote }}
+SENTINEL_NAME: {{ .Values.sentinel.masterSet | quote }}
+{{- /* With 0 the Sentinels compute the majority themselves, so that changing their number restarts none. */}}
+SENTINEL_QUORUM: {{ int .Values.sentinel.quorum | quote }}
+SENTINEL_DOWN_AFTER: {{ printf "%dms" (.Values.sentinel.downAfterMilliseconds | default 1500 | int) | quote }}
 {{- end -}}
 
 {{/* valkey.extraEnvironment: the user's variables; a number or a boolean becomes a string */}}

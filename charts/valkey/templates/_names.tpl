@@ -146,21 +146,8 @@ that still run would otherwise wait for these.
 {{- end -}}
 {{- end -}}
 
-{{- define "valkey.commonConfigMapName" -}}
-{{- with .Values.existingConfigmap -}}
-{{- tpl . $ -}}
-{{- else -}}
-{{- printf "%s-common" (include "valkey.fullname" .) -}}
-{{- end -}}
-{{- end -}}
-
-{{/* valkey.roleConfigMapName: dict "root" "role" */}}
-{{- define "valkey.roleConfigMapName" -}}
-{{- with (index .root.Values .role).existingConfigmap -}}
-{{- tpl . $.root -}}
-{{- else -}}
-{{- printf "%s-%s" (include "valkey.fullname" .root) .role -}}
-{{- end -}}
+{{- define "valkey.configMapName" -}}
+{{- printf "%s-configuration" (include "valkey.fullname" .) -}}
 {{- end -}}
 
 {{- define "valkey.serviceAccountName" -}}

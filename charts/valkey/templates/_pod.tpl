@@ -80,7 +80,7 @@ spec:
       {{- . | nindent 6 }}
       {{- end }}
       env:
-        {{- include "valkey.environment" . | nindent 8 }}
+        {{- include "valkey.environment" . | include "valkey.variables" | nindent 8 }}
         {{- with $values.extraEnvVars }}
         {{- include "valkey.extraEnvironment" . | nindent 8 }}
         {{- end }}
@@ -146,19 +146,9 @@ spec:
         - name: location
           mountPath: /etc/valkey/location
           readOnly: true
-        - name: common-configuration
-          mountPath: /etc/valkey/common
+        - name: configuration
+          mountPath: /etc/valkey/configuration
           readOnly: true
-        {{- if include "valkey.roleConfiguration" . }}
-        - name: role-configuration
-          mountPath: /etc/valkey/role
-          readOnly: true
-        {{- end }}
-        {{- if $root.Values.existingConfigSecret }}
-        - name: secret-configuration
-          mountPath: /etc/valkey/secret
-          readOnly: true
-        {{- end }}
         {{- end }}
         {{- if ne $root.Values.architecture "standalone" }}
         - name: topology
@@ -189,7 +179,9 @@ spec:
           readOnly: true
         {{- end }}
         {{- if and (not $sentinel) ($root.Values.restore | default dict).from }}
-        {{- include "valkey.storeMount" $root | nindent 8 }}
+        {{- with include "valkey.storeMount" $root }}
+        {{- . | nindent 8 }}
+        {{- end }}
         {{- end }}
         {{- with $values.extraVolumeMounts }}
         {{- toYaml . | nindent 8 }}

@@ -17,10 +17,10 @@ valkey.statefulSet: dict "root" "role" "values", and "shard": the spec of a Stat
 Pods start in parallel: one only becomes ready once there is a master, and for that most of them have to be up.
 */}}
 {{- define "valkey.statefulSet" -}}
+serviceName: {{ include "valkey.headlessName" . | quote }}
 {{- with include "valkey.podCount" . }}
 replicas: {{ . }}
 {{- end }}
-serviceName: {{ include "valkey.headlessName" . | quote }}
 podManagementPolicy: Parallel
 {{- with .values.updateStrategy }}
 updateStrategy:

@@ -58,22 +58,13 @@ true
 {{/* valkey.tlsEnvironment: the entrypoint's settings for TLS */}}
 {{- define "valkey.tlsEnvironment" -}}
 {{- $files := include "valkey.tlsFiles" . | fromJson -}}
-- name: ENTRYPOINT_TLS_CERT_FILE
-  value: {{ printf "/run/secrets/tls/%s" $files.cert | quote }}
-- name: ENTRYPOINT_TLS_KEY_FILE
-  value: {{ printf "/run/secrets/tls/%s" $files.key | quote }}
-- name: ENTRYPOINT_TLS_CA_FILE
-  value: {{ printf "/run/secrets/tls/%s" $files.ca | quote }}
-- name: ENTRYPOINT_TLS_PORT
-  value: {{ include "valkey.tlsPort" (dict "root" . "role" "master") | quote }}
-- name: ENTRYPOINT_TLS_CLIENTS
-  value: {{ include "valkey.tlsClients" . | quote }}
-{{- with .Values.tls.authClientsUser }}
-- name: ENTRYPOINT_TLS_CLIENTS_USER
-  value: {{ . | quote }}
-{{- end }}
-- name: ENTRYPOINT_TLS_PLAINTEXT
-  value: {{ include "valkey.tlsOnly" . | empty | quote }}
+TLS_CERT_FILE: {{ printf "/run/secrets/tls/%s" $files.cert | quote }}
+TLS_KEY_FILE: {{ printf "/run/secrets/tls/%s" $files.key | quote }}
+TLS_CA_FILE: {{ printf "/run/secrets/tls/%s" $files.ca | quote }}
+TLS_PORT: {{ include "valkey.tlsPort" (dict "root" . "role" "master") | quote }}
+TLS_CLIENTS: {{ include "valkey.tlsClients" . | quote }}
+TLS_CLIENTS_USER: {{ .Values.tls.authClientsUser | quote }}
+TLS_PLAINTEXT: {{ include "valkey.tlsOnly" . | empty | quote }}
 {{- end -}}
 
 {{/*

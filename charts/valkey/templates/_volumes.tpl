@@ -13,19 +13,20 @@
   secret:
     secretName: {{ include "valkey.locationName" $root | quote }}
     optional: true
-- name: common-configuration
-  configMap:
-    name: {{ include "valkey.commonConfigMapName" $root | quote }}
-{{- if include "valkey.roleConfiguration" . }}
-- name: role-configuration
-  configMap:
-    name: {{ include "valkey.roleConfigMapName" . | quote }}
-{{- end }}
-{{- with $root.Values.existingConfigSecret }}
-- name: secret-configuration
-  secret:
-    secretName: {{ tpl . $root | quote }}
-{{- end }}
+- name: configuration
+  projected:
+    sources:
+      - configMap:
+          name: {{ include "valkey.configMapName" $root | quote }}
+      {{- range include "valkey.configurations" . | fromJsonArray }}
+      {{- if .existing }}
+      - {{ .kind }}:
+          name: {{ tpl .existing $root | quote }}
+          items:
+            - key: valkey.conf
+              path: {{ .file }}
+      {{- end }}
+      {{- end }}
 {{- end }}
 {{- if ne $root.Values.architecture "standalone" }}
 - name: topology
@@ -67,7 +68,9 @@
     secretName: {{ include "valkey.externalTlsSecret" $root | quote }}
 {{- end }}
 {{- if and (ne .role "sentinel") ($root.Values.restore | default dict).from }}
-{{ include "valkey.storeVolume" $root }}
+{{- with include "valkey.storeVolume" $root }}
+{{ . }}
+{{- end }}
 {{- end }}
 {{- if not $persistence.enabled }}
 - name: data

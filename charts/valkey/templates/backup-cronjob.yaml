@@ -32,6 +32,6 @@ spec:
         spec:
           {{- $task := dict "root" . "values" $values "name" "backup" "command" "- /entrypoint\n- backup" "tls" (include "valkey.tls" .) }}
           {{- $more := dict "account" (include "valkey.serviceAccountName" .) "grace" 30 "resources" .Values.backup.resources }}
-          {{- $own := dict "environment" (include "valkey.backupEnvironment" .) "mounts" (include "valkey.backupMounts" .) "volumes" (include "valkey.backupVolumes" .) }}
+          {{- $own := dict "environment" (include "valkey.backupEnvironment" . | include "valkey.variables") "mounts" (include "valkey.backupMounts" .) "volumes" (include "valkey.backupVolumes" .) }}
           {{- include "valkey.task" (merge $task $more $own) | nindent 10 }}
 {{- end }}

@@ -47,7 +47,7 @@ spec:
             matchLabels:
               {{ printf "%s-client" (include "valkey.fullname" .) | quote }}: "true"
         {{- with include "valkey.networkPeer" $policy }}
-        - {{- . | nindent 10 }}
+        - {{ . | indent 10 | trim }}
         {{- end }}
       {{- end }}
     # The pods ask each other
@@ -84,7 +84,7 @@ spec:
             cidr: fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128
         {{- if .Values.metrics.enabled }}
         {{- with include "valkey.networkPeer" $policy.metrics }}
-        - {{- . | nindent 10 }}
+        - {{ . | indent 10 | trim }}
         {{- end }}
         {{- end }}
       {{- end }}

@@ -49,8 +49,7 @@ spec:
         - podSelector:
             matchLabels:
               "rel-valkey-client": "true"
-        -
-          namespaceSelector:
+        - namespaceSelector:
             matchLabels:
               kubernetes.io/metadata.name: shop
           podSelector:
@@ -91,8 +90,7 @@ spec:
             cidr: 169.254.7.127/32
         - ipBlock:
             cidr: fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128
-        -
-          namespaceSelector:
+        - namespaceSelector:
             matchLabels:
               kubernetes.io/metadata.name: monitoring
     - from:
@@ -328,14 +326,13 @@ type: Opaque
 data:
   users.acl: "dXNlciBzaG9wIG9uIGZpbGU6L3J1bi9zZWNyZXRzL3VzZXJzL3Nob3AgcmVzZXRjaGFubmVscyB+c2hvcDoqICZzaG9wOiogK0BhbGwgY29uZmluZWQKdXNlciByZXBvcnRzIG9uIGZpbGU6L3J1bi9zZWNyZXRzL3VzZXJzL3JlcG9ydHMgZmlsZTovcnVuL3NlY3JldHMvdXNlcnMvcmVwb3J0cy0yMDI1IHJlc2V0Y2hhbm5lbHMgfiogK0ByZWFkIC1rZXlzICtjb25maWd8Z2V0CnVzZXIgaW5saW5lIG9uICM0MTA0ZDM2ZjhkYTJjMjU0MzQ5Zjg1ODM2NzkzZWJlMDI5ZTBjOTU3MDYzYTM0YzkxYzJlOTIwMzE4N2I1NjMxICVSfnNob3A6KiArZ2V0CnVzZXIgZGVmYXVsdCBvZmYgcmVzZXRjaGFubmVscyB+KiAmKiArQGFsbCAtQGFkbWlu"
 ---
-# Source: valkey/templates/master-configmap.yaml
+# Source: valkey/templates/configmap.yaml
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: "rel-valkey-master"
+  name: "rel-valkey-configuration"
   namespace: "space"
   labels:
-    app.kubernetes.io/component: master
     app.kubernetes.io/instance: rel
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: valkey
@@ -343,7 +340,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
 data:
-  valkey.conf: ""
+  master.conf: ""
 ---
 # Source: valkey/templates/metrics-dashboard.yaml
 apiVersion: v1
@@ -737,10 +734,10 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"ea3308bf","volumeClaimTemplates":"8a127dfb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"beabed4e","volumeClaimTemplates":"8a127dfb"}'
 spec:
-  replicas: 1
   serviceName: "rel-valkey-master-headless"
+  replicas: 1
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
@@ -765,7 +762,6 @@ spec:
         helm-valkey.github.io/fullname: rel-valkey
         helm-valkey.github.io/write-endpoint: "true"
       annotations:
-        checksum/role-configuration: e3b0c44298fc1c149afbf4c8996fb924
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: entrypoint
         kubectl.kubernetes.io/default-container: valkey
     spec:
@@ -875,72 +871,40 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            - name: ENTRYPOINT_ROLE
-              value: master
             - name: ENTRYPOINT_CLUSTER_ID
               value: "space/rel-valkey"
-            - name: ENTRYPOINT_MASTER
-              value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PEERS_FILE
-              value: /etc/valkey/topology/peers
-            - name: ENTRYPOINT_PEER_SERVICES
-              value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PORT
-              value: "6379"
-            - name: ENTRYPOINT_HTTP_ADDRESS
-              value: ":9121"
-            - name: ENTRYPOINT_EXPORTER_NAMES
-              value: "true"
-            - name: ENTRYPOINT_CONTROL_ADDRESS
-              value: ":9122"
-            - name: ENTRYPOINT_KEY_FILE
-              value: /run/secrets/valkey/key
-            - name: ENTRYPOINT_PASSWORD_FILE
-              value: /run/secrets/valkey/password
-            - name: ENTRYPOINT_PASSWORD_OVERLAP
-              value: "1h"
-            - name: ENTRYPOINT_USERS_FILES
-              value: "/run/secrets/users/values/users.acl,/run/secrets/users/more.acl"
-            - name: ENTRYPOINT_LOCATION_FILE
-              value: "/etc/valkey/location/rel-valkey-data-location"
-            - name: ENTRYPOINT_PREVIOUS_SERVICES
-              value: "rel-valkey-cluster-headless.space.svc.cluster.local"
             - name: ENTRYPOINT_CONFIG_FILES
-              value: "/etc/valkey/common/valkey.conf,/etc/valkey/role/valkey.conf,/etc/valkey/secret/valkey.conf"
-            - name: ENTRYPOINT_MAXMEMORY_PERCENT
-              value: "75"
-            - name: ENTRYPOINT_PERSISTENCE
-              value: "aof"
+              value: "/etc/valkey/configuration/common.conf,/etc/valkey/configuration/master.conf,/etc/valkey/configuration/secret.conf"
             - name: ENTRYPOINT_DATA_VOLUME
               value: "true"
-            - name: ENTRYPOINT_REPLICA_VOLUMES
-              value: "false"
-            - name: ENTRYPOINT_BOOTSTRAP_WAIT
-              value: "30s"
-            - name: ENTRYPOINT_MAX_LAG
-              value: "10s"
-            - name: ENTRYPOINT_MIN_REPLICAS_TO_WRITE
-              value: "0"
-            - name: ENTRYPOINT_PROXY_ADDRESS
-              value: ":6380"
-            - name: ENTRYPOINT_PROXY_HOLD_TIMEOUT
-              value: "5s"
-            - name: ENTRYPOINT_PROXY_MAX_CONNECTIONS
-              value: "10000"
-            - name: ENTRYPOINT_DURABILITY
-              value: async
-            - name: ENTRYPOINT_FAILBACK
-              value: auto
-            - name: ENTRYPOINT_FAILBACK_AFTER
-              value: "60s"
+            - name: ENTRYPOINT_EXPORTER_NAMES
+              value: "true"
             - name: ENTRYPOINT_FAILOVER
               value: "true"
-            - name: ENTRYPOINT_FAILOVER_POLICY
-              value: safe
             - name: ENTRYPOINT_GRACE_PERIOD
               value: "600s"
-            - name: ENTRYPOINT_LOG_LEVEL
-              value: "info"
+            - name: ENTRYPOINT_KEY_FILE
+              value: "/run/secrets/valkey/key"
+            - name: ENTRYPOINT_LOCATION_FILE
+              value: "/etc/valkey/location/rel-valkey-data-location"
+            - name: ENTRYPOINT_MASTER
+              value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"
+            - name: ENTRYPOINT_PASSWORD_FILE
+              value: "/run/secrets/valkey/password"
+            - name: ENTRYPOINT_PEERS_FILE
+              value: "/etc/valkey/topology/peers"
+            - name: ENTRYPOINT_PEER_SERVICES
+              value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"
+            - name: ENTRYPOINT_PERSISTENCE
+              value: "aof"
+            - name: ENTRYPOINT_PREVIOUS_SERVICES
+              value: "rel-valkey-cluster-headless.space.svc.cluster.local"
+            - name: ENTRYPOINT_PROXY_ADDRESS
+              value: ":6380"
+            - name: ENTRYPOINT_ROLE
+              value: "master"
+            - name: ENTRYPOINT_USERS_FILES
+              value: "/run/secrets/users/values/users.acl,/run/secrets/users/more.acl"
           ports:
             - name: valkey
               containerPort: 6379
@@ -990,14 +954,8 @@ spec:
             - name: location
               mountPath: /etc/valkey/location
               readOnly: true
-            - name: common-configuration
-              mountPath: /etc/valkey/common
-              readOnly: true
-            - name: role-configuration
-              mountPath: /etc/valkey/role
-              readOnly: true
-            - name: secret-configuration
-              mountPath: /etc/valkey/secret
+            - name: configuration
+              mountPath: /etc/valkey/configuration
               readOnly: true
             - name: topology
               mountPath: /etc/valkey/topology
@@ -1019,15 +977,21 @@ spec:
           secret:
             secretName: "rel-valkey-data-location"
             optional: true
-        - name: common-configuration
-          configMap:
-            name: "common"
-        - name: role-configuration
-          configMap:
-            name: "rel-valkey-master"
-        - name: secret-configuration
-          secret:
-            secretName: "acl"
+        - name: configuration
+          projected:
+            sources:
+              - configMap:
+                  name: "rel-valkey-configuration"
+              - configMap:
+                  name: "common"
+                  items:
+                    - key: valkey.conf
+                      path: common.conf
+              - secret:
+                  name: "acl"
+                  items:
+                    - key: valkey.conf
+                      path: secret.conf
         - name: topology
           configMap:
             name: "rel-valkey-topology"
@@ -1087,10 +1051,10 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"c30764db","volumeClaimTemplates":"12ae32cb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"53e4c98d","volumeClaimTemplates":"12ae32cb"}'
 spec:
-  replicas: 2
   serviceName: "rel-valkey-replica-headless"
+  replicas: 2
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
@@ -1224,72 +1188,38 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            - name: ENTRYPOINT_ROLE
-              value: replica
             - name: ENTRYPOINT_CLUSTER_ID
               value: "space/rel-valkey"
-            - name: ENTRYPOINT_MASTER
-              value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PEERS_FILE
-              value: /etc/valkey/topology/peers
-            - name: ENTRYPOINT_PEER_SERVICES
-              value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PORT
-              value: "6379"
-            - name: ENTRYPOINT_HTTP_ADDRESS
-              value: ":9121"
+            - name: ENTRYPOINT_CONFIG_FILES
+              value: "/etc/valkey/configuration/common.conf,/etc/valkey/configuration/replica.conf,/etc/valkey/configuration/secret.conf"
             - name: ENTRYPOINT_EXPORTER_NAMES
               value: "true"
-            - name: ENTRYPOINT_CONTROL_ADDRESS
-              value: ":9122"
-            - name: ENTRYPOINT_KEY_FILE
-              value: /run/secrets/valkey/key
-            - name: ENTRYPOINT_PASSWORD_FILE
-              value: /run/secrets/valkey/password
-            - name: ENTRYPOINT_PASSWORD_OVERLAP
-              value: "1h"
-            - name: ENTRYPOINT_USERS_FILES
-              value: "/run/secrets/users/values/users.acl,/run/secrets/users/more.acl"
-            - name: ENTRYPOINT_LOCATION_FILE
-              value: "/etc/valkey/location/rel-valkey-data-location"
-            - name: ENTRYPOINT_PREVIOUS_SERVICES
-              value: "rel-valkey-cluster-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_CONFIG_FILES
-              value: "/etc/valkey/common/valkey.conf,/etc/valkey/role/valkey.conf,/etc/valkey/secret/valkey.conf"
-            - name: ENTRYPOINT_MAXMEMORY_PERCENT
-              value: "75"
-            - name: ENTRYPOINT_PERSISTENCE
-              value: "none"
-            - name: ENTRYPOINT_DATA_VOLUME
-              value: "false"
-            - name: ENTRYPOINT_REPLICA_VOLUMES
-              value: "false"
-            - name: ENTRYPOINT_BOOTSTRAP_WAIT
-              value: "30s"
-            - name: ENTRYPOINT_MAX_LAG
-              value: "10s"
-            - name: ENTRYPOINT_MIN_REPLICAS_TO_WRITE
-              value: "0"
-            - name: ENTRYPOINT_PROXY_ADDRESS
-              value: ":6380"
-            - name: ENTRYPOINT_PROXY_HOLD_TIMEOUT
-              value: "5s"
-            - name: ENTRYPOINT_PROXY_MAX_CONNECTIONS
-              value: "10000"
-            - name: ENTRYPOINT_DURABILITY
-              value: async
-            - name: ENTRYPOINT_FAILBACK
-              value: auto
-            - name: ENTRYPOINT_FAILBACK_AFTER
-              value: "60s"
             - name: ENTRYPOINT_FAILOVER
               value: "true"
-            - name: ENTRYPOINT_FAILOVER_POLICY
-              value: safe
             - name: ENTRYPOINT_GRACE_PERIOD
               value: "600s"
-            - name: ENTRYPOINT_LOG_LEVEL
-              value: "info"
+            - name: ENTRYPOINT_KEY_FILE
+              value: "/run/secrets/valkey/key"
+            - name: ENTRYPOINT_LOCATION_FILE
+              value: "/etc/valkey/location/rel-valkey-data-location"
+            - name: ENTRYPOINT_MASTER
+              value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"
+            - name: ENTRYPOINT_PASSWORD_FILE
+              value: "/run/secrets/valkey/password"
+            - name: ENTRYPOINT_PEERS_FILE
+              value: "/etc/valkey/topology/peers"
+            - name: ENTRYPOINT_PEER_SERVICES
+              value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"
+            - name: ENTRYPOINT_PERSISTENCE
+              value: "none"
+            - name: ENTRYPOINT_PREVIOUS_SERVICES
+              value: "rel-valkey-cluster-headless.space.svc.cluster.local"
+            - name: ENTRYPOINT_PROXY_ADDRESS
+              value: ":6380"
+            - name: ENTRYPOINT_ROLE
+              value: "replica"
+            - name: ENTRYPOINT_USERS_FILES
+              value: "/run/secrets/users/values/users.acl,/run/secrets/users/more.acl"
           ports:
             - name: valkey
               containerPort: 6379
@@ -1339,14 +1269,8 @@ spec:
             - name: location
               mountPath: /etc/valkey/location
               readOnly: true
-            - name: common-configuration
-              mountPath: /etc/valkey/common
-              readOnly: true
-            - name: role-configuration
-              mountPath: /etc/valkey/role
-              readOnly: true
-            - name: secret-configuration
-              mountPath: /etc/valkey/secret
+            - name: configuration
+              mountPath: /etc/valkey/configuration
               readOnly: true
             - name: topology
               mountPath: /etc/valkey/topology
@@ -1368,15 +1292,26 @@ spec:
           secret:
             secretName: "rel-valkey-data-location"
             optional: true
-        - name: common-configuration
-          configMap:
-            name: "common"
-        - name: role-configuration
-          configMap:
-            name: "rel-replica"
-        - name: secret-configuration
-          secret:
-            secretName: "acl"
+        - name: configuration
+          projected:
+            sources:
+              - configMap:
+                  name: "rel-valkey-configuration"
+              - configMap:
+                  name: "common"
+                  items:
+                    - key: valkey.conf
+                      path: common.conf
+              - configMap:
+                  name: "rel-replica"
+                  items:
+                    - key: valkey.conf
+                      path: replica.conf
+              - secret:
+                  name: "acl"
+                  items:
+                    - key: valkey.conf
+                      path: secret.conf
         - name: topology
           configMap:
             name: "rel-valkey-topology"

@@ -318,11 +318,11 @@ data:
     rel-valkey-shard-2-1.rel-valkey-cluster-headless.space.svc.cluster.local
     rel-valkey-shard-2-2.rel-valkey-cluster-headless.space.svc.cluster.local
 ---
-# Source: valkey/templates/common-configmap.yaml
+# Source: valkey/templates/configmap.yaml
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: "rel-valkey-common"
+  name: "rel-valkey-configuration"
   namespace: "space"
   labels:
     app.kubernetes.io/instance: rel
@@ -332,7 +332,9 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
 data:
-  valkey.conf: ""
+  common.conf: ""
+  master.conf: ""
+  replica.conf: ""
 ---
 # Source: valkey/templates/cluster-headless-service.yaml
 apiVersion: v1
@@ -482,10 +484,10 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"c1e868db","serviceName":"22ba8f57","template":"b66f75cd","volumeClaimTemplates":"ec5f584d"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"c1e868db","serviceName":"22ba8f57","template":"ca07e428","volumeClaimTemplates":"ec5f584d"}'
 spec:
-  replicas: 3
   serviceName: "rel-valkey-cluster-headless"
+  replicas: 3
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
@@ -512,7 +514,6 @@ spec:
         helm-valkey.github.io/shard: "0"
         helm-valkey.github.io/write-endpoint: "true"
       annotations:
-        checksum/common-configuration: e3b0c44298fc1c149afbf4c8996fb924
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: entrypoint
         kubectl.kubernetes.io/default-container: valkey
     spec:
@@ -613,84 +614,50 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            - name: ENTRYPOINT_ROLE
-              value: shard
+            - name: ENTRYPOINT_ANNOUNCE_HOST
+              value: "$(ENTRYPOINT_POD_NAME).rel-valkey-cluster-headless.space.svc.cluster.local"
             - name: ENTRYPOINT_CLUSTER_ID
               value: "space/rel-valkey"
+            - name: ENTRYPOINT_CONFIG_FILES
+              value: "/etc/valkey/configuration/common.conf"
+            - name: ENTRYPOINT_DATA_VOLUME
+              value: "true"
+            - name: ENTRYPOINT_FAILOVER
+              value: "true"
+            - name: ENTRYPOINT_GRACE_PERIOD
+              value: "600s"
+            - name: ENTRYPOINT_KEY_FILE
+              value: "/run/secrets/valkey/key"
+            - name: ENTRYPOINT_LOCATION_FILE
+              value: "/etc/valkey/location/rel-valkey-data-location"
             - name: ENTRYPOINT_MASTER
               value: "rel-valkey-shard-0-0.rel-valkey-cluster-headless.space.svc.cluster.local"
+            - name: ENTRYPOINT_PASSWORD_FILE
+              value: "/run/secrets/valkey/password"
             - name: ENTRYPOINT_PEERS_FILE
-              value: /etc/valkey/topology/peers
+              value: "/etc/valkey/topology/peers"
             - name: ENTRYPOINT_PEER_SERVICES
               value: "rel-valkey-cluster-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PORT
-              value: "6379"
-            - name: ENTRYPOINT_BUS_PORT
-              value: "16379"
-            - name: ENTRYPOINT_HTTP_ADDRESS
-              value: ":9121"
-            - name: ENTRYPOINT_CONTROL_ADDRESS
-              value: ":9122"
-            - name: ENTRYPOINT_KEY_FILE
-              value: /run/secrets/valkey/key
-            - name: ENTRYPOINT_PASSWORD_FILE
-              value: /run/secrets/valkey/password
-            - name: ENTRYPOINT_PASSWORD_OVERLAP
-              value: "1h"
-            - name: ENTRYPOINT_USERS_FILES
-              value: "/run/secrets/users/values/users.acl"
+            - name: ENTRYPOINT_PERSISTENCE
+              value: "aof"
+            - name: ENTRYPOINT_PREVIOUS_SERVICES
+              value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"
+            - name: ENTRYPOINT_PROXY_ADDRESS
+              value: ":6380"
+            - name: ENTRYPOINT_REPLICA_VOLUMES
+              value: "true"
+            - name: ENTRYPOINT_ROLE
+              value: "shard"
+            - name: ENTRYPOINT_TLS_CA_FILE
+              value: "/run/secrets/tls/ca.crt"
             - name: ENTRYPOINT_TLS_CERT_FILE
               value: "/run/secrets/tls/tls.crt"
             - name: ENTRYPOINT_TLS_KEY_FILE
               value: "/run/secrets/tls/tls.key"
-            - name: ENTRYPOINT_TLS_CA_FILE
-              value: "/run/secrets/tls/ca.crt"
-            - name: ENTRYPOINT_TLS_PORT
-              value: "6390"
-            - name: ENTRYPOINT_TLS_CLIENTS
-              value: "no"
             - name: ENTRYPOINT_TLS_PLAINTEXT
               value: "false"
-            - name: ENTRYPOINT_LOCATION_FILE
-              value: "/etc/valkey/location/rel-valkey-data-location"
-            - name: ENTRYPOINT_PREVIOUS_SERVICES
-              value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_CONFIG_FILES
-              value: "/etc/valkey/common/valkey.conf"
-            - name: ENTRYPOINT_MAXMEMORY_PERCENT
-              value: "75"
-            - name: ENTRYPOINT_PERSISTENCE
-              value: "aof"
-            - name: ENTRYPOINT_DATA_VOLUME
-              value: "true"
-            - name: ENTRYPOINT_REPLICA_VOLUMES
-              value: "true"
-            - name: ENTRYPOINT_BOOTSTRAP_WAIT
-              value: "30s"
-            - name: ENTRYPOINT_MAX_LAG
-              value: "10s"
-            - name: ENTRYPOINT_MIN_REPLICAS_TO_WRITE
-              value: "0"
-            - name: ENTRYPOINT_PROXY_ADDRESS
-              value: ":6380"
-            - name: ENTRYPOINT_PROXY_HOLD_TIMEOUT
-              value: "5s"
-            - name: ENTRYPOINT_PROXY_MAX_CONNECTIONS
-              value: "10000"
-            - name: ENTRYPOINT_DURABILITY
-              value: async
-            - name: ENTRYPOINT_FAILBACK
-              value: auto
-            - name: ENTRYPOINT_FAILOVER
-              value: "true"
-            - name: ENTRYPOINT_FAILOVER_POLICY
-              value: safe
-            - name: ENTRYPOINT_ANNOUNCE_HOST
-              value: "$(ENTRYPOINT_POD_NAME).rel-valkey-cluster-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_GRACE_PERIOD
-              value: "600s"
-            - name: ENTRYPOINT_LOG_LEVEL
-              value: "info"
+            - name: ENTRYPOINT_USERS_FILES
+              value: "/run/secrets/users/values/users.acl"
           ports:
             - name: valkey
               containerPort: 6379
@@ -746,8 +713,8 @@ spec:
             - name: location
               mountPath: /etc/valkey/location
               readOnly: true
-            - name: common-configuration
-              mountPath: /etc/valkey/common
+            - name: configuration
+              mountPath: /etc/valkey/configuration
               readOnly: true
             - name: topology
               mountPath: /etc/valkey/topology
@@ -772,9 +739,11 @@ spec:
           secret:
             secretName: "rel-valkey-data-location"
             optional: true
-        - name: common-configuration
-          configMap:
-            name: "rel-valkey-common"
+        - name: configuration
+          projected:
+            sources:
+              - configMap:
+                  name: "rel-valkey-configuration"
         - name: topology
           configMap:
             name: "rel-valkey-shards"
@@ -836,10 +805,10 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"f2640453","serviceName":"22ba8f57","template":"87a8305a","volumeClaimTemplates":"ac8adfe4"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"f2640453","serviceName":"22ba8f57","template":"1262576d","volumeClaimTemplates":"ac8adfe4"}'
 spec:
-  replicas: 3
   serviceName: "rel-valkey-cluster-headless"
+  replicas: 3
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
@@ -866,7 +835,6 @@ spec:
         helm-valkey.github.io/shard: "1"
         helm-valkey.github.io/write-endpoint: "true"
       annotations:
-        checksum/common-configuration: e3b0c44298fc1c149afbf4c8996fb924
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: entrypoint
         kubectl.kubernetes.io/default-container: valkey
     spec:
@@ -967,84 +935,50 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            - name: ENTRYPOINT_ROLE
-              value: shard
+            - name: ENTRYPOINT_ANNOUNCE_HOST
+              value: "$(ENTRYPOINT_POD_NAME).rel-valkey-cluster-headless.space.svc.cluster.local"
             - name: ENTRYPOINT_CLUSTER_ID
               value: "space/rel-valkey"
+            - name: ENTRYPOINT_CONFIG_FILES
+              value: "/etc/valkey/configuration/common.conf"
+            - name: ENTRYPOINT_DATA_VOLUME
+              value: "true"
+            - name: ENTRYPOINT_FAILOVER
+              value: "true"
+            - name: ENTRYPOINT_GRACE_PERIOD
+              value: "600s"
+            - name: ENTRYPOINT_KEY_FILE
+              value: "/run/secrets/valkey/key"
+            - name: ENTRYPOINT_LOCATION_FILE
+              value: "/etc/valkey/location/rel-valkey-data-location"
             - name: ENTRYPOINT_MASTER
               value: "rel-valkey-shard-1-0.rel-valkey-cluster-headless.space.svc.cluster.local"
+            - name: ENTRYPOINT_PASSWORD_FILE
+              value: "/run/secrets/valkey/password"
             - name: ENTRYPOINT_PEERS_FILE
-              value: /etc/valkey/topology/peers
+              value: "/etc/valkey/topology/peers"
             - name: ENTRYPOINT_PEER_SERVICES
               value: "rel-valkey-cluster-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PORT
-              value: "6379"
-            - name: ENTRYPOINT_BUS_PORT
-              value: "16379"
-            - name: ENTRYPOINT_HTTP_ADDRESS
-              value: ":9121"
-            - name: ENTRYPOINT_CONTROL_ADDRESS
-              value: ":9122"
-            - name: ENTRYPOINT_KEY_FILE
-              value: /run/secrets/valkey/key
-            - name: ENTRYPOINT_PASSWORD_FILE
-              value: /run/secrets/valkey/password
-            - name: ENTRYPOINT_PASSWORD_OVERLAP
-              value: "1h"
-            - name: ENTRYPOINT_USERS_FILES
-              value: "/run/secrets/users/values/users.acl"
+            - name: ENTRYPOINT_PERSISTENCE
+              value: "aof"
+            - name: ENTRYPOINT_PREVIOUS_SERVICES
+              value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"
+            - name: ENTRYPOINT_PROXY_ADDRESS
+              value: ":6380"
+            - name: ENTRYPOINT_REPLICA_VOLUMES
+              value: "true"
+            - name: ENTRYPOINT_ROLE
+              value: "shard"
+            - name: ENTRYPOINT_TLS_CA_FILE
+              value: "/run/secrets/tls/ca.crt"
             - name: ENTRYPOINT_TLS_CERT_FILE
               value: "/run/secrets/tls/tls.crt"
             - name: ENTRYPOINT_TLS_KEY_FILE
               value: "/run/secrets/tls/tls.key"
-            - name: ENTRYPOINT_TLS_CA_FILE
-              value: "/run/secrets/tls/ca.crt"
-            - name: ENTRYPOINT_TLS_PORT
-              value: "6390"
-            - name: ENTRYPOINT_TLS_CLIENTS
-              value: "no"
             - name: ENTRYPOINT_TLS_PLAINTEXT
               value: "false"
-            - name: ENTRYPOINT_LOCATION_FILE
-              value: "/etc/valkey/location/rel-valkey-data-location"
-            - name: ENTRYPOINT_PREVIOUS_SERVICES
-              value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_CONFIG_FILES
-              value: "/etc/valkey/common/valkey.conf"
-            - name: ENTRYPOINT_MAXMEMORY_PERCENT
-              value: "75"
-            - name: ENTRYPOINT_PERSISTENCE
-              value: "aof"
-            - name: ENTRYPOINT_DATA_VOLUME
-              value: "true"
-            - name: ENTRYPOINT_REPLICA_VOLUMES
-              value: "true"
-            - name: ENTRYPOINT_BOOTSTRAP_WAIT
-              value: "30s"
-            - name: ENTRYPOINT_MAX_LAG
-              value: "10s"
-            - name: ENTRYPOINT_MIN_REPLICAS_TO_WRITE
-              value: "0"
-            - name: ENTRYPOINT_PROXY_ADDRESS
-              value: ":6380"
-            - name: ENTRYPOINT_PROXY_HOLD_TIMEOUT
-              value: "5s"
-            - name: ENTRYPOINT_PROXY_MAX_CONNECTIONS
-              value: "10000"
-            - name: ENTRYPOINT_DURABILITY
-              value: async
-            - name: ENTRYPOINT_FAILBACK
-              value: auto
-            - name: ENTRYPOINT_FAILOVER
-              value: "true"
-            - name: ENTRYPOINT_FAILOVER_POLICY
-              value: safe
-            - name: ENTRYPOINT_ANNOUNCE_HOST
-              value: "$(ENTRYPOINT_POD_NAME).rel-valkey-cluster-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_GRACE_PERIOD
-              value: "600s"
-            - name: ENTRYPOINT_LOG_LEVEL
-              value: "info"
+            - name: ENTRYPOINT_USERS_FILES
+              value: "/run/secrets/users/values/users.acl"
           ports:
             - name: valkey
               containerPort: 6379
@@ -1100,8 +1034,8 @@ spec:
             - name: location
               mountPath: /etc/valkey/location
               readOnly: true
-            - name: common-configuration
-              mountPath: /etc/valkey/common
+            - name: configuration
+              mountPath: /etc/valkey/configuration
               readOnly: true
             - name: topology
               mountPath: /etc/valkey/topology
@@ -1126,9 +1060,11 @@ spec:
           secret:
             secretName: "rel-valkey-data-location"
             optional: true
-        - name: common-configuration
-          configMap:
-            name: "rel-valkey-common"
+        - name: configuration
+          projected:
+            sources:
+              - configMap:
+                  name: "rel-valkey-configuration"
         - name: topology
           configMap:
             name: "rel-valkey-shards"
@@ -1190,10 +1126,10 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"90ddbb3f","serviceName":"22ba8f57","template":"e05453f8","volumeClaimTemplates":"eb0dfa6e"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"90ddbb3f","serviceName":"22ba8f57","template":"3927e4e2","volumeClaimTemplates":"eb0dfa6e"}'
 spec:
-  replicas: 3
   serviceName: "rel-valkey-cluster-headless"
+  replicas: 3
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
@@ -1220,7 +1156,6 @@ spec:
         helm-valkey.github.io/shard: "2"
         helm-valkey.github.io/write-endpoint: "true"
       annotations:
-        checksum/common-configuration: e3b0c44298fc1c149afbf4c8996fb924
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: entrypoint
         kubectl.kubernetes.io/default-container: valkey
     spec:
@@ -1321,84 +1256,50 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            - name: ENTRYPOINT_ROLE
-              value: shard
+            - name: ENTRYPOINT_ANNOUNCE_HOST
+              value: "$(ENTRYPOINT_POD_NAME).rel-valkey-cluster-headless.space.svc.cluster.local"
             - name: ENTRYPOINT_CLUSTER_ID
               value: "space/rel-valkey"
+            - name: ENTRYPOINT_CONFIG_FILES
+              value: "/etc/valkey/configuration/common.conf"
+            - name: ENTRYPOINT_DATA_VOLUME
+              value: "true"
+            - name: ENTRYPOINT_FAILOVER
+              value: "true"
+            - name: ENTRYPOINT_GRACE_PERIOD
+              value: "600s"
+            - name: ENTRYPOINT_KEY_FILE
+              value: "/run/secrets/valkey/key"
+            - name: ENTRYPOINT_LOCATION_FILE
+              value: "/etc/valkey/location/rel-valkey-data-location"
             - name: ENTRYPOINT_MASTER
               value: "rel-valkey-shard-2-0.rel-valkey-cluster-headless.space.svc.cluster.local"
+            - name: ENTRYPOINT_PASSWORD_FILE
+              value: "/run/secrets/valkey/password"
             - name: ENTRYPOINT_PEERS_FILE
-              value: /etc/valkey/topology/peers
+              value: "/etc/valkey/topology/peers"
             - name: ENTRYPOINT_PEER_SERVICES
               value: "rel-valkey-cluster-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PORT
-              value: "6379"
-            - name: ENTRYPOINT_BUS_PORT
-              value: "16379"
-            - name: ENTRYPOINT_HTTP_ADDRESS
-              value: ":9121"
-            - name: ENTRYPOINT_CONTROL_ADDRESS
-              value: ":9122"
-            - name: ENTRYPOINT_KEY_FILE
-              value: /run/secrets/valkey/key
-            - name: ENTRYPOINT_PASSWORD_FILE
-              value: /run/secrets/valkey/password
-            - name: ENTRYPOINT_PASSWORD_OVERLAP
-              value: "1h"
-            - name: ENTRYPOINT_USERS_FILES
-              value: "/run/secrets/users/values/users.acl"
+            - name: ENTRYPOINT_PERSISTENCE
+              value: "aof"
+            - name: ENTRYPOINT_PREVIOUS_SERVICES
+              value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"
+            - name: ENTRYPOINT_PROXY_ADDRESS
+              value: ":6380"
+            - name: ENTRYPOINT_REPLICA_VOLUMES
+              value: "true"
+            - name: ENTRYPOINT_ROLE
+              value: "shard"
+            - name: ENTRYPOINT_TLS_CA_FILE
+              value: "/run/secrets/tls/ca.crt"
             - name: ENTRYPOINT_TLS_CERT_FILE
               value: "/run/secrets/tls/tls.crt"
             - name: ENTRYPOINT_TLS_KEY_FILE
               value: "/run/secrets/tls/tls.key"
-            - name: ENTRYPOINT_TLS_CA_FILE
-              value: "/run/secrets/tls/ca.crt"
-            - name: ENTRYPOINT_TLS_PORT
-              value: "6390"
-            - name: ENTRYPOINT_TLS_CLIENTS
-              value: "no"
             - name: ENTRYPOINT_TLS_PLAINTEXT
               value: "false"
-            - name: ENTRYPOINT_LOCATION_FILE
-              value: "/etc/valkey/location/rel-valkey-data-location"
-            - name: ENTRYPOINT_PREVIOUS_SERVICES
-              value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_CONFIG_FILES
-              value: "/etc/valkey/common/valkey.conf"
-            - name: ENTRYPOINT_MAXMEMORY_PERCENT
-              value: "75"
-            - name: ENTRYPOINT_PERSISTENCE
-              value: "aof"
-            - name: ENTRYPOINT_DATA_VOLUME
-              value: "true"
-            - name: ENTRYPOINT_REPLICA_VOLUMES
-              value: "true"
-            - name: ENTRYPOINT_BOOTSTRAP_WAIT
-              value: "30s"
-            - name: ENTRYPOINT_MAX_LAG
-              value: "10s"
-            - name: ENTRYPOINT_MIN_REPLICAS_TO_WRITE
-              value: "0"
-            - name: ENTRYPOINT_PROXY_ADDRESS
-              value: ":6380"
-            - name: ENTRYPOINT_PROXY_HOLD_TIMEOUT
-              value: "5s"
-            - name: ENTRYPOINT_PROXY_MAX_CONNECTIONS
-              value: "10000"
-            - name: ENTRYPOINT_DURABILITY
-              value: async
-            - name: ENTRYPOINT_FAILBACK
-              value: auto
-            - name: ENTRYPOINT_FAILOVER
-              value: "true"
-            - name: ENTRYPOINT_FAILOVER_POLICY
-              value: safe
-            - name: ENTRYPOINT_ANNOUNCE_HOST
-              value: "$(ENTRYPOINT_POD_NAME).rel-valkey-cluster-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_GRACE_PERIOD
-              value: "600s"
-            - name: ENTRYPOINT_LOG_LEVEL
-              value: "info"
+            - name: ENTRYPOINT_USERS_FILES
+              value: "/run/secrets/users/values/users.acl"
           ports:
             - name: valkey
               containerPort: 6379
@@ -1454,8 +1355,8 @@ spec:
             - name: location
               mountPath: /etc/valkey/location
               readOnly: true
-            - name: common-configuration
-              mountPath: /etc/valkey/common
+            - name: configuration
+              mountPath: /etc/valkey/configuration
               readOnly: true
             - name: topology
               mountPath: /etc/valkey/topology
@@ -1480,9 +1381,11 @@ spec:
           secret:
             secretName: "rel-valkey-data-location"
             optional: true
-        - name: common-configuration
-          configMap:
-            name: "rel-valkey-common"
+        - name: configuration
+          projected:
+            sources:
+              - configMap:
+                  name: "rel-valkey-configuration"
         - name: topology
           configMap:
             name: "rel-valkey-shards"

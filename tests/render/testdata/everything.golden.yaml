@@ -293,11 +293,11 @@ type: Opaque
 data:
   "valkey-password": "cMOkc3MgIndvcmQiIHt7IG5vdCBhIHRlbXBsYXRlIH19"
 ---
-# Source: valkey/templates/common-configmap.yaml
+# Source: valkey/templates/configmap.yaml
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: "kv-everything-common"
+  name: "kv-everything-configuration"
   namespace: "other"
   labels:
     app.kubernetes.io/instance: rel
@@ -311,7 +311,13 @@ metadata:
   annotations:
     cost-center: "1000000"
 data:
-  valkey.conf: "# {{ not a template }}\nmaxmemory 1gb\n"
+  common.conf: |
+    # {{ not a template }}
+    maxmemory 1gb
+  master.conf: |
+    maxclients 20000
+  replica.conf: |
+    maxclients 20000
 ---
 # Source: valkey/templates/extra-objects.yaml
 apiVersion: v1
@@ -328,48 +334,6 @@ metadata:
   name: rel-text
 data:
   n: "1"
----
-# Source: valkey/templates/master-configmap.yaml
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: "kv-everything-master"
-  namespace: "other"
-  labels:
-    app.kubernetes.io/component: master
-    app.kubernetes.io/instance: rel
-    app.kubernetes.io/managed-by: Helm
-    app.kubernetes.io/name: kv
-    app.kubernetes.io/version: 9.1.2
-    helm-valkey.github.io/fullname: kv-everything
-    helm.sh/chart: valkey-0.1.0
-    team: "42"
-    "true": "true"
-  annotations:
-    cost-center: "1000000"
-data:
-  valkey.conf: "maxclients 20000\n"
----
-# Source: valkey/templates/replica-configmap.yaml
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: "kv-everything-replica"
-  namespace: "other"
-  labels:
-    app.kubernetes.io/component: replica
-    app.kubernetes.io/instance: rel
-    app.kubernetes.io/managed-by: Helm
-    app.kubernetes.io/name: kv
-    app.kubernetes.io/version: 9.1.2
-    helm-valkey.github.io/fullname: kv-everything
-    helm.sh/chart: valkey-0.1.0
-    team: "42"
-    "true": "true"
-  annotations:
-    cost-center: "1000000"
-data:
-  valkey.conf: "maxclients 20000\n"
 ---
 # Source: valkey/templates/topology-configmap.yaml
 apiVersion: v1
@@ -563,11 +527,11 @@ metadata:
     "true": "true"
   annotations:
     cost-center: "1000000"
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"5e533f1d","serviceName":"5f3425e4","template":"4ec5315e","volumeClaimTemplates":"2f6170b8"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"5e533f1d","serviceName":"5f3425e4","template":"4d4025d0","volumeClaimTemplates":"2f6170b8"}'
     statefulset: "1"
 spec:
-  replicas: 1
   serviceName: "kv-everything-master-headless"
+  replicas: 1
   podManagementPolicy: Parallel
   updateStrategy:
     rollingUpdate:
@@ -597,8 +561,6 @@ spec:
         team: "42"
         "true": "true"
       annotations:
-        checksum/common-configuration: e3b0c44298fc1c149afbf4c8996fb924
-        checksum/role-configuration: e3b0c44298fc1c149afbf4c8996fb924
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: entrypoint
         kubectl.kubernetes.io/default-container: valkey
         pod: "1.5"
@@ -714,70 +676,40 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            - name: ENTRYPOINT_ROLE
-              value: master
             - name: ENTRYPOINT_CLUSTER_ID
               value: "other/kv-everything"
-            - name: ENTRYPOINT_MASTER
-              value: "kv-everything-master-0.kv-everything-master-headless.other.svc.cluster.example.org"
-            - name: ENTRYPOINT_PEERS_FILE
-              value: /etc/valkey/topology/peers
-            - name: ENTRYPOINT_PEER_SERVICES
-              value: "kv-everything-master-headless.other.svc.cluster.example.org,kv-everything-replica-headless.other.svc.cluster.example.org"
-            - name: ENTRYPOINT_PORT
-              value: "6379"
-            - name: ENTRYPOINT_HTTP_ADDRESS
-              value: ":9121"
-            - name: ENTRYPOINT_CONTROL_ADDRESS
-              value: ":9122"
-            - name: ENTRYPOINT_KEY_FILE
-              value: /run/secrets/valkey/key
-            - name: ENTRYPOINT_PASSWORD_FILE
-              value: /run/secrets/valkey/password
-            - name: ENTRYPOINT_PASSWORD_OVERLAP
-              value: "1h"
-            - name: ENTRYPOINT_USERS_FILES
-              value: "/run/secrets/users/values/users.acl"
-            - name: ENTRYPOINT_LOCATION_FILE
-              value: "/etc/valkey/location/rel-valkey-data-location"
-            - name: ENTRYPOINT_PREVIOUS_SERVICES
-              value: "kv-everything-cluster-headless.other.svc.cluster.example.org"
             - name: ENTRYPOINT_CONFIG_FILES
-              value: "/etc/valkey/common/valkey.conf,/etc/valkey/role/valkey.conf"
-            - name: ENTRYPOINT_MAXMEMORY_PERCENT
-              value: "75"
-            - name: ENTRYPOINT_PERSISTENCE
-              value: "aof"
+              value: "/etc/valkey/configuration/common.conf,/etc/valkey/configuration/master.conf"
             - name: ENTRYPOINT_DATA_VOLUME
               value: "true"
-            - name: ENTRYPOINT_REPLICA_VOLUMES
-              value: "false"
-            - name: ENTRYPOINT_BOOTSTRAP_WAIT
-              value: "30s"
-            - name: ENTRYPOINT_MAX_LAG
-              value: "10s"
-            - name: ENTRYPOINT_MIN_REPLICAS_TO_WRITE
-              value: "0"
-            - name: ENTRYPOINT_PROXY_ADDRESS
-              value: ":6380"
-            - name: ENTRYPOINT_PROXY_HOLD_TIMEOUT
-              value: "5s"
-            - name: ENTRYPOINT_PROXY_MAX_CONNECTIONS
-              value: "10000"
-            - name: ENTRYPOINT_DURABILITY
-              value: async
-            - name: ENTRYPOINT_FAILBACK
-              value: auto
-            - name: ENTRYPOINT_FAILBACK_AFTER
-              value: "60s"
             - name: ENTRYPOINT_FAILOVER
               value: "true"
-            - name: ENTRYPOINT_FAILOVER_POLICY
-              value: safe
             - name: ENTRYPOINT_GRACE_PERIOD
               value: "600s"
+            - name: ENTRYPOINT_KEY_FILE
+              value: "/run/secrets/valkey/key"
+            - name: ENTRYPOINT_LOCATION_FILE
+              value: "/etc/valkey/location/rel-valkey-data-location"
             - name: ENTRYPOINT_LOG_LEVEL
               value: "debug"
+            - name: ENTRYPOINT_MASTER
+              value: "kv-everything-master-0.kv-everything-master-headless.other.svc.cluster.example.org"
+            - name: ENTRYPOINT_PASSWORD_FILE
+              value: "/run/secrets/valkey/password"
+            - name: ENTRYPOINT_PEERS_FILE
+              value: "/etc/valkey/topology/peers"
+            - name: ENTRYPOINT_PEER_SERVICES
+              value: "kv-everything-master-headless.other.svc.cluster.example.org,kv-everything-replica-headless.other.svc.cluster.example.org"
+            - name: ENTRYPOINT_PERSISTENCE
+              value: "aof"
+            - name: ENTRYPOINT_PREVIOUS_SERVICES
+              value: "kv-everything-cluster-headless.other.svc.cluster.example.org"
+            - name: ENTRYPOINT_PROXY_ADDRESS
+              value: ":6380"
+            - name: ENTRYPOINT_ROLE
+              value: "master"
+            - name: ENTRYPOINT_USERS_FILES
+              value: "/run/secrets/users/values/users.acl"
             - name: NUMBER
               value: "1000000"
             - name: "YES"
@@ -838,11 +770,8 @@ spec:
             - name: location
               mountPath: /etc/valkey/location
               readOnly: true
-            - name: common-configuration
-              mountPath: /etc/valkey/common
-              readOnly: true
-            - name: role-configuration
-              mountPath: /etc/valkey/role
+            - name: configuration
+              mountPath: /etc/valkey/configuration
               readOnly: true
             - name: topology
               mountPath: /etc/valkey/topology
@@ -875,12 +804,11 @@ spec:
           secret:
             secretName: "rel-valkey-data-location"
             optional: true
-        - name: common-configuration
-          configMap:
-            name: "kv-everything-common"
-        - name: role-configuration
-          configMap:
-            name: "kv-everything-master"
+        - name: configuration
+          projected:
+            sources:
+              - configMap:
+                  name: "kv-everything-configuration"
         - name: topology
           configMap:
             name: "kv-everything-topology"
@@ -947,11 +875,11 @@ metadata:
     "true": "true"
   annotations:
     cost-center: "1000000"
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a422bdd3","serviceName":"b6e9b353","template":"1aea7cb9","volumeClaimTemplates":"12ae32cb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a422bdd3","serviceName":"b6e9b353","template":"581b8632","volumeClaimTemplates":"12ae32cb"}'
     statefulset: "1"
 spec:
-  replicas: 2
   serviceName: "kv-everything-replica-headless"
+  replicas: 2
   podManagementPolicy: Parallel
   updateStrategy:
     rollingUpdate:
@@ -981,8 +909,6 @@ spec:
         team: "42"
         "true": "true"
       annotations:
-        checksum/common-configuration: e3b0c44298fc1c149afbf4c8996fb924
-        checksum/role-configuration: e3b0c44298fc1c149afbf4c8996fb924
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: entrypoint,data
         kubectl.kubernetes.io/default-container: valkey
         pod: "1.5"
@@ -1106,70 +1032,38 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            - name: ENTRYPOINT_ROLE
-              value: replica
             - name: ENTRYPOINT_CLUSTER_ID
               value: "other/kv-everything"
-            - name: ENTRYPOINT_MASTER
-              value: "kv-everything-master-0.kv-everything-master-headless.other.svc.cluster.example.org"
-            - name: ENTRYPOINT_PEERS_FILE
-              value: /etc/valkey/topology/peers
-            - name: ENTRYPOINT_PEER_SERVICES
-              value: "kv-everything-master-headless.other.svc.cluster.example.org,kv-everything-replica-headless.other.svc.cluster.example.org"
-            - name: ENTRYPOINT_PORT
-              value: "6379"
-            - name: ENTRYPOINT_HTTP_ADDRESS
-              value: ":9121"
-            - name: ENTRYPOINT_CONTROL_ADDRESS
-              value: ":9122"
-            - name: ENTRYPOINT_KEY_FILE
-              value: /run/secrets/valkey/key
-            - name: ENTRYPOINT_PASSWORD_FILE
-              value: /run/secrets/valkey/password
-            - name: ENTRYPOINT_PASSWORD_OVERLAP
-              value: "1h"
-            - name: ENTRYPOINT_USERS_FILES
-              value: "/run/secrets/users/values/users.acl"
-            - name: ENTRYPOINT_LOCATION_FILE
-              value: "/etc/valkey/location/rel-valkey-data-location"
-            - name: ENTRYPOINT_PREVIOUS_SERVICES
-              value: "kv-everything-cluster-headless.other.svc.cluster.example.org"
             - name: ENTRYPOINT_CONFIG_FILES
-              value: "/etc/valkey/common/valkey.conf,/etc/valkey/role/valkey.conf"
-            - name: ENTRYPOINT_MAXMEMORY_PERCENT
-              value: "75"
-            - name: ENTRYPOINT_PERSISTENCE
-              value: "rdb"
-            - name: ENTRYPOINT_DATA_VOLUME
-              value: "false"
-            - name: ENTRYPOINT_REPLICA_VOLUMES
-              value: "false"
-            - name: ENTRYPOINT_BOOTSTRAP_WAIT
-              value: "30s"
-            - name: ENTRYPOINT_MAX_LAG
-              value: "10s"
-            - name: ENTRYPOINT_MIN_REPLICAS_TO_WRITE
-              value: "0"
-            - name: ENTRYPOINT_PROXY_ADDRESS
-              value: ":6380"
-            - name: ENTRYPOINT_PROXY_HOLD_TIMEOUT
-              value: "5s"
-            - name: ENTRYPOINT_PROXY_MAX_CONNECTIONS
-              value: "10000"
-            - name: ENTRYPOINT_DURABILITY
-              value: async
-            - name: ENTRYPOINT_FAILBACK
-              value: auto
-            - name: ENTRYPOINT_FAILBACK_AFTER
-              value: "60s"
+              value: "/etc/valkey/configuration/common.conf,/etc/valkey/configuration/replica.conf"
             - name: ENTRYPOINT_FAILOVER
               value: "true"
-            - name: ENTRYPOINT_FAILOVER_POLICY
-              value: safe
             - name: ENTRYPOINT_GRACE_PERIOD
               value: "600s"
+            - name: ENTRYPOINT_KEY_FILE
+              value: "/run/secrets/valkey/key"
+            - name: ENTRYPOINT_LOCATION_FILE
+              value: "/etc/valkey/location/rel-valkey-data-location"
             - name: ENTRYPOINT_LOG_LEVEL
               value: "debug"
+            - name: ENTRYPOINT_MASTER
+              value: "kv-everything-master-0.kv-everything-master-headless.other.svc.cluster.example.org"
+            - name: ENTRYPOINT_PASSWORD_FILE
+              value: "/run/secrets/valkey/password"
+            - name: ENTRYPOINT_PEERS_FILE
+              value: "/etc/valkey/topology/peers"
+            - name: ENTRYPOINT_PEER_SERVICES
+              value: "kv-everything-master-headless.other.svc.cluster.example.org,kv-everything-replica-headless.other.svc.cluster.example.org"
+            - name: ENTRYPOINT_PERSISTENCE
+              value: "rdb"
+            - name: ENTRYPOINT_PREVIOUS_SERVICES
+              value: "kv-everything-cluster-headless.other.svc.cluster.example.org"
+            - name: ENTRYPOINT_PROXY_ADDRESS
+              value: ":6380"
+            - name: ENTRYPOINT_ROLE
+              value: "replica"
+            - name: ENTRYPOINT_USERS_FILES
+              value: "/run/secrets/users/values/users.acl"
             - name: NUMBER
               value: "1000000"
             - name: "YES"
@@ -1230,11 +1124,8 @@ spec:
             - name: location
               mountPath: /etc/valkey/location
               readOnly: true
-            - name: common-configuration
-              mountPath: /etc/valkey/common
-              readOnly: true
-            - name: role-configuration
-              mountPath: /etc/valkey/role
+            - name: configuration
+              mountPath: /etc/valkey/configuration
               readOnly: true
             - name: topology
               mountPath: /etc/valkey/topology
@@ -1267,12 +1158,11 @@ spec:
           secret:
             secretName: "rel-valkey-data-location"
             optional: true
-        - name: common-configuration
-          configMap:
-            name: "kv-everything-common"
-        - name: role-configuration
-          configMap:
-            name: "kv-everything-replica"
+        - name: configuration
+          projected:
+            sources:
+              - configMap:
+                  name: "kv-everything-configuration"
         - name: topology
           configMap:
             name: "kv-everything-topology"

@@ -242,11 +242,11 @@ metadata:
     kubernetes.io/service-account.name: rel-valkey-key
 type: kubernetes.io/service-account-token
 ---
-# Source: valkey/templates/common-configmap.yaml
+# Source: valkey/templates/configmap.yaml
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: "rel-valkey-common"
+  name: "rel-valkey-configuration"
   namespace: "space"
   labels:
     app.kubernetes.io/instance: rel
@@ -256,41 +256,9 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
 data:
-  valkey.conf: ""
----
-# Source: valkey/templates/master-configmap.yaml
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: "rel-valkey-master"
-  namespace: "space"
-  labels:
-    app.kubernetes.io/component: master
-    app.kubernetes.io/instance: rel
-    app.kubernetes.io/managed-by: Helm
-    app.kubernetes.io/name: valkey
-    app.kubernetes.io/version: "9.1"
-    helm-valkey.github.io/fullname: rel-valkey
-    helm.sh/chart: valkey-0.1.0
-data:
-  valkey.conf: ""
----
-# Source: valkey/templates/replica-configmap.yaml
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: "rel-valkey-replica"
-  namespace: "space"
-  labels:
-    app.kubernetes.io/component: replica
-    app.kubernetes.io/instance: rel
-    app.kubernetes.io/managed-by: Helm
-    app.kubernetes.io/name: valkey
-    app.kubernetes.io/version: "9.1"
-    helm-valkey.github.io/fullname: rel-valkey
-    helm.sh/chart: valkey-0.1.0
-data:
-  valkey.conf: ""
+  common.conf: ""
+  master.conf: ""
+  replica.conf: ""
 ---
 # Source: valkey/templates/topology-configmap.yaml
 apiVersion: v1
@@ -522,10 +490,10 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"660079cd","volumeClaimTemplates":"8a127dfb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"873fb87c","volumeClaimTemplates":"8a127dfb"}'
 spec:
-  replicas: 1
   serviceName: "rel-valkey-master-headless"
+  replicas: 1
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
@@ -550,8 +518,6 @@ spec:
         helm-valkey.github.io/fullname: rel-valkey
         helm-valkey.github.io/write-endpoint: "true"
       annotations:
-        checksum/common-configuration: e3b0c44298fc1c149afbf4c8996fb924
-        checksum/role-configuration: e3b0c44298fc1c149afbf4c8996fb924
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: entrypoint
         kubectl.kubernetes.io/default-container: valkey
     spec:
@@ -661,78 +627,40 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            - name: ENTRYPOINT_ROLE
-              value: master
             - name: ENTRYPOINT_CLUSTER_ID
               value: "space/rel-valkey"
-            - name: ENTRYPOINT_MASTER
-              value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PEERS_FILE
-              value: /etc/valkey/topology/peers
-            - name: ENTRYPOINT_PEER_SERVICES
-              value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PORT
-              value: "6379"
-            - name: ENTRYPOINT_HTTP_ADDRESS
-              value: ":9121"
-            - name: ENTRYPOINT_CONTROL_ADDRESS
-              value: ":9122"
-            - name: ENTRYPOINT_KEY_FILE
-              value: /run/secrets/valkey/key
-            - name: ENTRYPOINT_PASSWORD_FILE
-              value: /run/secrets/valkey/password
-            - name: ENTRYPOINT_PASSWORD_OVERLAP
-              value: "1h"
-            - name: ENTRYPOINT_USERS_FILES
-              value: "/run/secrets/users/values/users.acl"
-            - name: ENTRYPOINT_LOCATION_FILE
-              value: "/etc/valkey/location/rel-valkey-data-location"
-            - name: ENTRYPOINT_PREVIOUS_SERVICES
-              value: "rel-valkey-cluster-headless.space.svc.cluster.local"
             - name: ENTRYPOINT_CONFIG_FILES
-              value: "/etc/valkey/common/valkey.conf,/etc/valkey/role/valkey.conf"
-            - name: ENTRYPOINT_MAXMEMORY_PERCENT
-              value: "75"
-            - name: ENTRYPOINT_PERSISTENCE
-              value: "aof"
+              value: "/etc/valkey/configuration/common.conf,/etc/valkey/configuration/master.conf"
             - name: ENTRYPOINT_DATA_VOLUME
               value: "true"
-            - name: ENTRYPOINT_REPLICA_VOLUMES
-              value: "false"
-            - name: ENTRYPOINT_BOOTSTRAP_WAIT
-              value: "30s"
-            - name: ENTRYPOINT_MAX_LAG
-              value: "10s"
-            - name: ENTRYPOINT_MIN_REPLICAS_TO_WRITE
-              value: "0"
-            - name: ENTRYPOINT_PROXY_ADDRESS
-              value: ":6380"
-            - name: ENTRYPOINT_PROXY_HOLD_TIMEOUT
-              value: "5s"
-            - name: ENTRYPOINT_PROXY_MAX_CONNECTIONS
-              value: "10000"
-            - name: ENTRYPOINT_DURABILITY
-              value: async
-            - name: ENTRYPOINT_FAILBACK
-              value: auto
-            - name: ENTRYPOINT_FAILBACK_AFTER
-              value: "60s"
             - name: ENTRYPOINT_FAILOVER
               value: "true"
-            - name: ENTRYPOINT_FAILOVER_POLICY
-              value: safe
-            - name: ENTRYPOINT_SENTINELS_FILE
-              value: /etc/valkey/topology/sentinels
-            - name: ENTRYPOINT_SENTINEL_PORT
-              value: "26379"
-            - name: ENTRYPOINT_SENTINEL_NAME
-              value: "mymaster"
-            - name: ENTRYPOINT_SENTINEL_DOWN_AFTER
-              value: "1500ms"
             - name: ENTRYPOINT_GRACE_PERIOD
               value: "600s"
-            - name: ENTRYPOINT_LOG_LEVEL
-              value: "info"
+            - name: ENTRYPOINT_KEY_FILE
+              value: "/run/secrets/valkey/key"
+            - name: ENTRYPOINT_LOCATION_FILE
+              value: "/etc/valkey/location/rel-valkey-data-location"
+            - name: ENTRYPOINT_MASTER
+              value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"
+            - name: ENTRYPOINT_PASSWORD_FILE
+              value: "/run/secrets/valkey/password"
+            - name: ENTRYPOINT_PEERS_FILE
+              value: "/etc/valkey/topology/peers"
+            - name: ENTRYPOINT_PEER_SERVICES
+              value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"
+            - name: ENTRYPOINT_PERSISTENCE
+              value: "aof"
+            - name: ENTRYPOINT_PREVIOUS_SERVICES
+              value: "rel-valkey-cluster-headless.space.svc.cluster.local"
+            - name: ENTRYPOINT_PROXY_ADDRESS
+              value: ":6380"
+            - name: ENTRYPOINT_ROLE
+              value: "master"
+            - name: ENTRYPOINT_SENTINELS_FILE
+              value: "/etc/valkey/topology/sentinels"
+            - name: ENTRYPOINT_USERS_FILES
+              value: "/run/secrets/users/values/users.acl"
           ports:
             - name: valkey
               containerPort: 6379
@@ -782,11 +710,8 @@ spec:
             - name: location
               mountPath: /etc/valkey/location
               readOnly: true
-            - name: common-configuration
-              mountPath: /etc/valkey/common
-              readOnly: true
-            - name: role-configuration
-              mountPath: /etc/valkey/role
+            - name: configuration
+              mountPath: /etc/valkey/configuration
               readOnly: true
             - name: topology
               mountPath: /etc/valkey/topology
@@ -808,12 +733,11 @@ spec:
           secret:
             secretName: "rel-valkey-data-location"
             optional: true
-        - name: common-configuration
-          configMap:
-            name: "rel-valkey-common"
-        - name: role-configuration
-          configMap:
-            name: "rel-valkey-master"
+        - name: configuration
+          projected:
+            sources:
+              - configMap:
+                  name: "rel-valkey-configuration"
         - name: topology
           configMap:
             name: "rel-valkey-topology"
@@ -871,10 +795,10 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"3f85b0c0","volumeClaimTemplates":"12ae32cb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"4c8cde28","volumeClaimTemplates":"12ae32cb"}'
 spec:
-  replicas: 2
   serviceName: "rel-valkey-replica-headless"
+  replicas: 2
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
@@ -899,8 +823,6 @@ spec:
         helm-valkey.github.io/fullname: rel-valkey
         helm-valkey.github.io/write-endpoint: "true"
       annotations:
-        checksum/common-configuration: e3b0c44298fc1c149afbf4c8996fb924
-        checksum/role-configuration: e3b0c44298fc1c149afbf4c8996fb924
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: entrypoint,data
         kubectl.kubernetes.io/default-container: valkey
     spec:
@@ -1010,78 +932,38 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            - name: ENTRYPOINT_ROLE
-              value: replica
             - name: ENTRYPOINT_CLUSTER_ID
               value: "space/rel-valkey"
-            - name: ENTRYPOINT_MASTER
-              value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PEERS_FILE
-              value: /etc/valkey/topology/peers
-            - name: ENTRYPOINT_PEER_SERVICES
-              value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PORT
-              value: "6379"
-            - name: ENTRYPOINT_HTTP_ADDRESS
-              value: ":9121"
-            - name: ENTRYPOINT_CONTROL_ADDRESS
-              value: ":9122"
-            - name: ENTRYPOINT_KEY_FILE
-              value: /run/secrets/valkey/key
-            - name: ENTRYPOINT_PASSWORD_FILE
-              value: /run/secrets/valkey/password
-            - name: ENTRYPOINT_PASSWORD_OVERLAP
-              value: "1h"
-            - name: ENTRYPOINT_USERS_FILES
-              value: "/run/secrets/users/values/users.acl"
-            - name: ENTRYPOINT_LOCATION_FILE
-              value: "/etc/valkey/location/rel-valkey-data-location"
-            - name: ENTRYPOINT_PREVIOUS_SERVICES
-              value: "rel-valkey-cluster-headless.space.svc.cluster.local"
             - name: ENTRYPOINT_CONFIG_FILES
-              value: "/etc/valkey/common/valkey.conf,/etc/valkey/role/valkey.conf"
-            - name: ENTRYPOINT_MAXMEMORY_PERCENT
-              value: "75"
-            - name: ENTRYPOINT_PERSISTENCE
-              value: "none"
-            - name: ENTRYPOINT_DATA_VOLUME
-              value: "false"
-            - name: ENTRYPOINT_REPLICA_VOLUMES
-              value: "false"
-            - name: ENTRYPOINT_BOOTSTRAP_WAIT
-              value: "30s"
-            - name: ENTRYPOINT_MAX_LAG
-              value: "10s"
-            - name: ENTRYPOINT_MIN_REPLICAS_TO_WRITE
-              value: "0"
-            - name: ENTRYPOINT_PROXY_ADDRESS
-              value: ":6380"
-            - name: ENTRYPOINT_PROXY_HOLD_TIMEOUT
-              value: "5s"
-            - name: ENTRYPOINT_PROXY_MAX_CONNECTIONS
-              value: "10000"
-            - name: ENTRYPOINT_DURABILITY
-              value: async
-            - name: ENTRYPOINT_FAILBACK
-              value: auto
-            - name: ENTRYPOINT_FAILBACK_AFTER
-              value: "60s"
+              value: "/etc/valkey/configuration/common.conf,/etc/valkey/configuration/replica.conf"
             - name: ENTRYPOINT_FAILOVER
               value: "true"
-            - name: ENTRYPOINT_FAILOVER_POLICY
-              value: safe
-            - name: ENTRYPOINT_SENTINELS_FILE
-              value: /etc/valkey/topology/sentinels
-            - name: ENTRYPOINT_SENTINEL_PORT
-              value: "26379"
-            - name: ENTRYPOINT_SENTINEL_NAME
-              value: "mymaster"
-            - name: ENTRYPOINT_SENTINEL_DOWN_AFTER
-              value: "1500ms"
             - name: ENTRYPOINT_GRACE_PERIOD
               value: "600s"
-            - name: ENTRYPOINT_LOG_LEVEL
-              value: "info"
+            - name: ENTRYPOINT_KEY_FILE
+              value: "/run/secrets/valkey/key"
+            - name: ENTRYPOINT_LOCATION_FILE
+              value: "/etc/valkey/location/rel-valkey-data-location"
+            - name: ENTRYPOINT_MASTER
+              value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"
+            - name: ENTRYPOINT_PASSWORD_FILE
+              value: "/run/secrets/valkey/password"
+            - name: ENTRYPOINT_PEERS_FILE
+              value: "/etc/valkey/topology/peers"
+            - name: ENTRYPOINT_PEER_SERVICES
+              value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"
+            - name: ENTRYPOINT_PERSISTENCE
+              value: "none"
+            - name: ENTRYPOINT_PREVIOUS_SERVICES
+              value: "rel-valkey-cluster-headless.space.svc.cluster.local"
+            - name: ENTRYPOINT_PROXY_ADDRESS
+              value: ":6380"
+            - name: ENTRYPOINT_ROLE
+              value: "replica"
+            - name: ENTRYPOINT_SENTINELS_FILE
+              value: "/etc/valkey/topology/sentinels"
+            - name: ENTRYPOINT_USERS_FILES
+              value: "/run/secrets/users/values/users.acl"
           ports:
             - name: valkey
               containerPort: 6379
@@ -1131,11 +1013,8 @@ spec:
             - name: location
               mountPath: /etc/valkey/location
               readOnly: true
-            - name: common-configuration
-              mountPath: /etc/valkey/common
-              readOnly: true
-            - name: role-configuration
-              mountPath: /etc/valkey/role
+            - name: configuration
+              mountPath: /etc/valkey/configuration
               readOnly: true
             - name: topology
               mountPath: /etc/valkey/topology
@@ -1157,12 +1036,11 @@ spec:
           secret:
             secretName: "rel-valkey-data-location"
             optional: true
-        - name: common-configuration
-          configMap:
-            name: "rel-valkey-common"
-        - name: role-configuration
-          configMap:
-            name: "rel-valkey-replica"
+        - name: configuration
+          projected:
+            sources:
+              - configMap:
+                  name: "rel-valkey-configuration"
         - name: topology
           configMap:
             name: "rel-valkey-topology"
@@ -1207,10 +1085,10 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"c8294718","serviceName":"4f0c20de","template":"28cb966c","volumeClaimTemplates":"12ae32cb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"c8294718","serviceName":"4f0c20de","template":"bb94d205","volumeClaimTemplates":"12ae32cb"}'
 spec:
-  replicas: 3
   serviceName: "rel-valkey-sentinel-headless"
+  replicas: 3
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
@@ -1340,46 +1218,24 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            - name: ENTRYPOINT_ROLE
-              value: sentinel
             - name: ENTRYPOINT_CLUSTER_ID
               value: "space/rel-valkey"
+            - name: ENTRYPOINT_KEY_FILE
+              value: "/run/secrets/valkey/key"
             - name: ENTRYPOINT_MASTER
               value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"
+            - name: ENTRYPOINT_PASSWORD_FILE
+              value: "/run/secrets/valkey/password"
             - name: ENTRYPOINT_PEERS_FILE
-              value: /etc/valkey/topology/peers
+              value: "/etc/valkey/topology/peers"
             - name: ENTRYPOINT_PEER_SERVICES
               value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PORT
-              value: "6379"
-            - name: ENTRYPOINT_HTTP_ADDRESS
-              value: ":9121"
-            - name: ENTRYPOINT_CONTROL_ADDRESS
-              value: ":9122"
-            - name: ENTRYPOINT_KEY_FILE
-              value: /run/secrets/valkey/key
-            - name: ENTRYPOINT_PASSWORD_FILE
-              value: /run/secrets/valkey/password
-            - name: ENTRYPOINT_PASSWORD_OVERLAP
-              value: "1h"
+            - name: ENTRYPOINT_ROLE
+              value: "sentinel"
+            - name: ENTRYPOINT_SENTINELS_FILE
+              value: "/etc/valkey/topology/sentinels"
             - name: ENTRYPOINT_USERS_FILES
               value: "/run/secrets/users/values/users.acl"
-            - name: ENTRYPOINT_DATA_VOLUME
-              value: "false"
-            - name: ENTRYPOINT_BOOTSTRAP_WAIT
-              value: "30s"
-            - name: ENTRYPOINT_SENTINELS_FILE
-              value: /etc/valkey/topology/sentinels
-            - name: ENTRYPOINT_SENTINEL_PORT
-              value: "26379"
-            - name: ENTRYPOINT_SENTINEL_NAME
-              value: "mymaster"
-            - name: ENTRYPOINT_SENTINEL_DOWN_AFTER
-              value: "1500ms"
-            - name: ENTRYPOINT_GRACE_PERIOD
-              value: "30s"
-            - name: ENTRYPOINT_LOG_LEVEL
-              value: "info"
           ports:
             - name: sentinel
               containerPort: 26379

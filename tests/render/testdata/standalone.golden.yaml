@@ -209,11 +209,11 @@ type: Opaque
 data:
   "valkey-password": "Y29ycmVjdCBob3JzZQ=="
 ---
-# Source: valkey/templates/common-configmap.yaml
+# Source: valkey/templates/configmap.yaml
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: "rel-valkey-common"
+  name: "rel-valkey-configuration"
   namespace: "space"
   labels:
     app.kubernetes.io/instance: rel
@@ -223,24 +223,12 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
 data:
-  valkey.conf: "maxmemory 512mb\nmaxmemory-policy noeviction\nsave 3600 1 300 100\n"
----
-# Source: valkey/templates/master-configmap.yaml
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: "rel-valkey-master"
-  namespace: "space"
-  labels:
-    app.kubernetes.io/component: master
-    app.kubernetes.io/instance: rel
-    app.kubernetes.io/managed-by: Helm
-    app.kubernetes.io/name: valkey
-    app.kubernetes.io/version: "9.1"
-    helm-valkey.github.io/fullname: rel-valkey
-    helm.sh/chart: valkey-0.1.0
-data:
-  valkey.conf: ""
+  common.conf: |
+    maxmemory 512mb
+    maxmemory-policy noeviction
+    save 3600 1 300 100
+  master.conf: ""
+  replica.conf: ""
 ---
 # Source: valkey/templates/master-headless-service.yaml
 apiVersion: v1
@@ -321,10 +309,10 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"30d0148a","volumeClaimTemplates":"8a127dfb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"ecc203c3","volumeClaimTemplates":"8a127dfb"}'
 spec:
-  replicas: 1
   serviceName: "rel-valkey-master-headless"
+  replicas: 1
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
@@ -347,8 +335,6 @@ spec:
         app.kubernetes.io/version: "9.1"
         helm-valkey.github.io/fullname: rel-valkey
       annotations:
-        checksum/common-configuration: e3b0c44298fc1c149afbf4c8996fb924
-        checksum/role-configuration: e3b0c44298fc1c149afbf4c8996fb924
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: entrypoint
         kubectl.kubernetes.io/default-container: valkey
     spec:
@@ -458,46 +444,26 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            - name: ENTRYPOINT_ROLE
-              value: master
             - name: ENTRYPOINT_CLUSTER_ID
               value: "space/rel-valkey"
-            - name: ENTRYPOINT_PORT
-              value: "6379"
-            - name: ENTRYPOINT_HTTP_ADDRESS
-              value: ":9121"
-            - name: ENTRYPOINT_CONTROL_ADDRESS
-              value: ":9122"
-            - name: ENTRYPOINT_KEY_FILE
-              value: /run/secrets/valkey/key
-            - name: ENTRYPOINT_PASSWORD_FILE
-              value: /run/secrets/valkey/password
-            - name: ENTRYPOINT_PASSWORD_OVERLAP
-              value: "1h"
-            - name: ENTRYPOINT_USERS_FILES
-              value: "/run/secrets/users/values/users.acl"
-            - name: ENTRYPOINT_LOCATION_FILE
-              value: "/etc/valkey/location/rel-valkey-data-location"
             - name: ENTRYPOINT_CONFIG_FILES
-              value: "/etc/valkey/common/valkey.conf,/etc/valkey/role/valkey.conf"
-            - name: ENTRYPOINT_MAXMEMORY_PERCENT
-              value: "75"
-            - name: ENTRYPOINT_PERSISTENCE
-              value: "rdb"
+              value: "/etc/valkey/configuration/common.conf,/etc/valkey/configuration/master.conf"
             - name: ENTRYPOINT_DATA_VOLUME
               value: "true"
-            - name: ENTRYPOINT_REPLICA_VOLUMES
-              value: "false"
-            - name: ENTRYPOINT_BOOTSTRAP_WAIT
-              value: "30s"
-            - name: ENTRYPOINT_MAX_LAG
-              value: "10s"
-            - name: ENTRYPOINT_MIN_REPLICAS_TO_WRITE
-              value: "0"
             - name: ENTRYPOINT_GRACE_PERIOD
               value: "60s"
-            - name: ENTRYPOINT_LOG_LEVEL
-              value: "info"
+            - name: ENTRYPOINT_KEY_FILE
+              value: "/run/secrets/valkey/key"
+            - name: ENTRYPOINT_LOCATION_FILE
+              value: "/etc/valkey/location/rel-valkey-data-location"
+            - name: ENTRYPOINT_PASSWORD_FILE
+              value: "/run/secrets/valkey/password"
+            - name: ENTRYPOINT_PERSISTENCE
+              value: "rdb"
+            - name: ENTRYPOINT_ROLE
+              value: "master"
+            - name: ENTRYPOINT_USERS_FILES
+              value: "/run/secrets/users/values/users.acl"
           ports:
             - name: valkey
               containerPort: 6379
@@ -544,11 +510,8 @@ spec:
             - name: location
               mountPath: /etc/valkey/location
               readOnly: true
-            - name: common-configuration
-              mountPath: /etc/valkey/common
-              readOnly: true
-            - name: role-configuration
-              mountPath: /etc/valkey/role
+            - name: configuration
+              mountPath: /etc/valkey/configuration
               readOnly: true
             - name: secrets
               mountPath: /run/secrets/valkey
@@ -567,12 +530,11 @@ spec:
           secret:
             secretName: "rel-valkey-data-location"
             optional: true
-        - name: common-configuration
-          configMap:
-            name: "rel-valkey-common"
-        - name: role-configuration
-          configMap:
-            name: "rel-valkey-master"
+        - name: configuration
+          projected:
+            sources:
+              - configMap:
+                  name: "rel-valkey-configuration"
         - name: secrets
           projected:
             sources:
