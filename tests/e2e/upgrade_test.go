@@ -11,41 +11,42 @@ import (
 	"github.com/helm-valkey/helm-valkey/tests/server/release"
 )
 
-// What the plugin says that Kubernetes refuses, it refuses.
+// The last release can be upgraded under load. And what the plugin says that Kubernetes refuses, it refuses.
 func TestUpgradeChecked(t *testing.T) {
 	t.Parallel()
 	for _, helm := range release.Few([]string{cluster.Helm4}, []string{cluster.Helm3, cluster.Helm4}) {
 		t.Run(helm, func(t *testing.T) {
 			t.Parallel()
 			r := cluster.New(t, "checked", helm, cluster.Newest(t, "valkey"))
-			r.Install(size("2Gi"))
+			r.InstallLastRelease(size("2Gi"))
 			r.Fill("precious", 500, 100)
-			life(t, r, append([]part{
-				{"a smaller volume is found", func(t *testing.T, r *cluster.Release) {
-					foundBefore(t, r, size("1Gi"), "volumes cannot shrink [VK303]")
-				}},
-				{"another key is found", func(t *testing.T, r *cluster.Release) {
-					foundBefore(t, r, cluster.Merge(size("2Gi"), values{"auth": values{"existingKeySecret": "another"}}), "[VK309]")
-				}},
-				{"an address of one's own is found", func(t *testing.T, r *cluster.Release) {
-					foundBefore(t, r, cluster.Merge(size("2Gi"), values{"master": values{"service": values{"clusterIP": "10.96.255.254"}}}), "[VK313]")
-				}},
-				{"a larger volume is found, and made as the plugin says", grown},
-			}, long(
-				part{"what changes nothing of that passes unnoticed", func(t *testing.T, r *cluster.Release) {
-					annotated := values{"podAnnotations": values{"example.com/changed-by": t.Name()}}
-					stopped(r, func() {
-						r.Upgrade(checked(t, r, cluster.Merge(size("4Gi"), values{"master": annotated, "replica": annotated})))
-					})
+			life(t, r, []part{
+				{"the upgrade from the last release passes unnoticed", func(t *testing.T, r *cluster.Release) {
+					stopped(r, func() { r.Upgrade(checked(t, r, annotated("2Gi"))) })
 					requireKeys(t, r, "precious", 500)
 				}},
-			)...))
+				{"a smaller volume is found", func(t *testing.T, r *cluster.Release) {
+					foundBefore(t, r, annotated("1Gi"), "volumes cannot shrink [VK303]")
+				}},
+				{"another key is found", func(t *testing.T, r *cluster.Release) {
+					foundBefore(t, r, cluster.Merge(annotated("2Gi"), values{"auth": values{"existingKeySecret": "another"}}), "[VK309]")
+				}},
+				{"an address of one's own is found", func(t *testing.T, r *cluster.Release) {
+					foundBefore(t, r, cluster.Merge(annotated("2Gi"), values{"master": values{"service": values{"clusterIP": "10.96.255.254"}}}), "[VK313]")
+				}},
+				{"a larger volume is found, and made as the plugin says", grown},
+			})
 		})
 	}
 }
 
 func size(size string) values {
 	return values{"master": values{"persistence": values{"size": size}}, "timeouts": values{"failback": "5s"}}
+}
+
+// annotated is size with an annotation that replaces all pods, even if the chart has not changed them since the last release.
+func annotated(volume string) values {
+	return cluster.Merge(size(volume), values{"podAnnotations": values{"example.com/upgraded": "true"}})
 }
 
 // foundBefore requires that something is found in an upgrade before it is sent.
@@ -65,12 +66,12 @@ func checked(t *testing.T, r *cluster.Release, to values) values {
 }
 
 func grown(t *testing.T, r *cluster.Release) {
-	foundBefore(t, r, size("4Gi"), "2Gi → 4Gi: Kubernetes refuses this change of the template [VK302]")
-	output, err := r.TryUpgrade(size("4Gi"))
+	foundBefore(t, r, annotated("4Gi"), "2Gi → 4Gi: Kubernetes refuses this change of the template [VK302]")
+	output, err := r.TryUpgrade(annotated("4Gi"))
 	require.Error(t, err)
 	require.Contains(t, output, "helm valkey resize "+r.Name+" 4Gi", "the chart says so, too")
 
-	enlarged(t, r, "4Gi", func() values { return checked(t, r, size("4Gi")) })
+	enlarged(t, r, "4Gi", func() values { return checked(t, r, annotated("4Gi")) })
 	set, err := r.StatefulSet(cluster.Master)
 	require.NoError(t, err)
 	require.Equal(t, "4Gi", set.Spec.VolumeClaimTemplates[0].Spec.Resources.Requests.Storage().String())

@@ -6,6 +6,7 @@
 package render
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"os"
@@ -91,6 +92,7 @@ func inTurn(n int) string { return versions[n%len(versions)] }
 // rendering is one call of `helm template`.
 type rendering struct {
 	helm    string   // default "helm4"
+	chart   string   // default chartDir
 	release string   // default "rel"
 	values  string   // a values document
 	files   []string // more values files
@@ -123,7 +125,7 @@ func (r rendering) try(t *testing.T) (string, error) {
 		EnvVars:        map[string]string{"HELM_UNDER_TEST": binary(r.helm)},
 		Logger:         logger.Discard,
 	}
-	out, stderr, err := helm.RenderTemplateAndGetStdOutErrE(t, options, chartDir, r.release, nil, r.args...)
+	out, stderr, err := helm.RenderTemplateAndGetStdOutErrE(t, options, cmp.Or(r.chart, chartDir), r.release, nil, r.args...)
 	if err != nil {
 		return "", fmt.Errorf("%w\n%s", err, stderr)
 	}

@@ -69,8 +69,19 @@ func New(tb testing.TB, name, helmBinary string, engine Engine) *Release {
 // waits until the release is ready.
 func (r *Release) Install(values map[string]any) {
 	r.TB.Helper()
+	r.install(chartPath, values)
+}
+
+// InstallLastRelease is Install with the chart of the last release. The images are the current ones.
+func (r *Release) InstallLastRelease(values map[string]any) {
+	r.TB.Helper()
+	r.install("tests/testdata/last-release.tgz", values)
+}
+
+func (r *Release) install(chart string, values map[string]any) {
+	r.TB.Helper()
 	r.write(values)
-	r.run("install", append(r.flags(), r.Name, filepath.Join(Root(r.TB), chartPath))...)
+	r.run("install", append(r.flags(), r.Name, filepath.Join(Root(r.TB), chart))...)
 	r.WaitReady()
 }
 
