@@ -16,6 +16,7 @@ type Outline struct {
 // node is the part of a schema that an outline looks at.
 type node struct {
 	Ref         string          `json:"$ref"`
+	Comment     string          `json:"$comment"`
 	Type        types           `json:"type"`
 	Properties  map[string]node `json:"properties"`
 	Additional  nodeOrBool      `json:"additionalProperties"`
@@ -110,6 +111,12 @@ func (o *Outline) at(path []string) (node, bool) {
 func (o *Outline) Types(path []string) []string {
 	n, _ := o.at(path)
 	return n.Type
+}
+
+// IsDuration reports whether a value is a duration, such as 10s.
+func (o *Outline) IsDuration(path []string) bool {
+	n, _ := o.at(path)
+	return strings.HasPrefix(n.Comment, "A duration")
 }
 
 // Keys are the keys of a mapping that the schema knows, sorted.

@@ -41,12 +41,6 @@ type Violation struct {
 // YAML key can hold it.
 const separator = "\x00"
 
-// emptyOnly says what was expected where only an empty list or mapping may be.
-var emptyOnly = map[string]string{
-	"array_max_items":      "expected mapping, found list",
-	"array_max_properties": "expected list, found mapping",
-}
-
 // translate turns an error of gojsonschema into a sentence of ours, with the names that
 // forms of text have. Its false result means that the error says nothing by itself.
 func translate(e gojsonschema.ResultError, forms map[string]string) (Violation, bool) {
@@ -90,12 +84,6 @@ func translate(e gojsonschema.ResultError, forms map[string]string) (Violation, 
 		if form := forms[fmt.Sprint(details["pattern"])]; form != "" {
 			v.Message = fmt.Sprintf("%s is not %s", show(e.Value()), form)
 		}
-	case "array_max_items", "array_max_properties":
-		if details["max"] == 0 { // the other type is allowed for what is empty
-			v.Kind, v.Message = WrongType, emptyOnly[e.Type()]
-			break
-		}
-		v.Kind, v.Message = rangeSentence(e)
 	default:
 		v.Kind, v.Message = rangeSentence(e)
 	}

@@ -56,7 +56,7 @@ func requireVerdict(t *testing.T, helms []helm, file, text string, found []findi
 	t.Helper()
 	var errors []string
 	for _, f := range found {
-		if f.Severity == finding.Error {
+		if f.Severity == finding.Error && f.RuleID != duplicateAuth.ID { // Helm does not notice duplicate keys
 			errors = append(errors, fmt.Sprintf("%d:%d: %s: %s [%s]", f.Position.Line, f.Position.Column, f.Path, f.Message, f.RuleID))
 		}
 	}

@@ -54,7 +54,7 @@ func (c *Chart) check(v *values.Values) ([]finding.Finding, error) {
 	if err != nil {
 		return nil, err
 	}
-	return append(found, traps...), nil
+	return c.withIndentation(v, violations, append(found, traps...))
 }
 
 // variable begins a variable that Flux or a script fills in before Helm reads the values:

@@ -34,6 +34,9 @@ func problemFindings(v *values.Values, wrong map[string]bool) []finding.Finding 
 		if p.Kind == values.SignOfYAML && isSecret(v, p.Path) {
 			message = "it begins with a sign of YAML's own, and Helm drops that"
 		}
+		if at := p.Path.String(); p.Kind == values.DuplicateKey && (at == "auth" || at == "auth.enabled") && v.At(values.Path{"auth", "enabled"}) == false {
+			r.rule, message = duplicateAuth, message+", so the release has no password"
+		}
 		found = append(found, r.rule.At(p.Position, p.Path.String(), message, r.fix))
 	}
 	return found

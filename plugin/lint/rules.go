@@ -20,6 +20,7 @@ var (
 	severalDocuments = finding.Rule{ID: "VK011", Severity: finding.Error}
 	duplicateKey     = finding.Rule{ID: "VK012", Severity: finding.Warning}
 	topLevel         = finding.Rule{ID: "VK013", Severity: finding.Error}
+	duplicateAuth    = finding.Rule{ID: "VK014", Severity: finding.Error}
 	readAs           = finding.Rule{ID: "VK015", Severity: finding.Warning}
 	octal            = finding.Rule{ID: "VK016", Severity: finding.Warning}
 	keyReadAs        = finding.Rule{ID: "VK017", Severity: finding.Warning}
@@ -35,7 +36,7 @@ var (
 
 var formRules = []finding.Rule{
 	unknownKey, missingKey, wrongType, notAllowed, outOfRange, wrongForm, combined,
-	syntax, severalDocuments, duplicateKey, topLevel, readAs, octal, keyReadAs,
+	syntax, severalDocuments, duplicateKey, topLevel, duplicateAuth, readAs, octal, keyReadAs,
 	nullDefault, wrongQuotes, signOfYAML, mergeOverwrites, suppression, notAnObject, brokenTemplate, otherChart,
 }
 
@@ -47,13 +48,11 @@ var warnings = []valueRule{
 	warning("VK123", missingSpareReplica, "have one replica more than has to confirm writes"),
 	warning("VK128", closedPorts, "add containerPorts.proxy to the ports, if these clients may write; or both containerPorts.valkey and containerPorts.sentinel, if they ask Sentinels; with TLS valkeyTls and sentinelTls"),
 	warning("VK129", singleSentinels, "set sentinel.replicaCount to 3"),
-	warning("VK134", unknownDirectives, "correct the line or take it out; a server does not start with a directive that it does not know"),
 	warning("VK136", missingRoomBesideData, "raise the limit, or lower maxmemory to three quarters of it, with room for the buffers that the configuration allows"),
 	warning("VK138", policiesWithoutMaxmemory, "set resources.limits.memory, or add a line: maxmemory"),
-	warning("VK140", memoryInThousandths, "write Mi for megabytes (512Mi)"),
 	warning("VK145", startScriptVariables, "use the chart's values (auth, persistenceMode, commonConfiguration), and take the variable out"),
 	warning("VK147", smallVolumes, "have two to three times maxmemory"),
-	warning("VK150", unusedPersistence, "set persistence.enabled as it is meant; the default is true for master and cluster, and false for replica and sentinel"),
+	warning("VK150", unusedPersistence, "change this role's persistence.enabled, or remove the value"),
 	warning("VK151", budgetsWithTwoNumbers, "keep one of pdb.minAvailable and pdb.maxUnavailable"),
 	warning("VK153", longScrapes, "set scrapeTimeout to the interval at most, or leave it empty"),
 	warning("VK154", replicasSmallerThanTheMaster, "give both roles the same memory limit and the same maxmemory"),

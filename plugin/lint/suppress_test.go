@@ -21,7 +21,7 @@ func TestSuppression(t *testing.T) {
 		{"behind", twice + " # valkey-lint: ignore=VK012 because I want to\n", ""},
 		{"above", "replica:\n  replicaCount: 2\n  # valkey-lint: ignore=VK012 because I want to\n  # more\n  replicaCount: 3\n", ""},
 		{"above, with a blank line", "replica:\n  replicaCount: 2\n  # valkey-lint: ignore=VK012 because I want to\n\n  replicaCount: 3\n", "3 VK023 there is no VK012 here to suppress, 5 VK012"},
-		{"above a text", "# valkey-lint: ignore=VK134 because I want to\ncommonConfiguration: |\n  nonsense yes\n\n  more-nonsense yes\n\nmaster:\n  configuration: nonsense yes\n", "8 VK134"},
+		{"above a text", "# valkey-lint: ignore=VK138 because I want to\ncommonConfiguration: |\n  maxmemory-policy allkeys-lru\n\n  maxmemory-policy allkeys-lfu\n\nmaster:\n  configuration: maxmemory-policy allkeys-lru\n", "8 VK138"},
 		{"an error in a text", "# valkey-lint: ignore=VK109 because I want to\ncommonConfiguration: |\n  maxclients 10\n  port 1\n", "1 VK023 VK109 is an error here, and cannot be suppressed: Helm refuses it, too, 4 VK109"},
 		{"above the mapping only", "# valkey-lint: ignore=VK012 because I want to\n" + twice + "\n", "1 VK023 there is no VK012 here to suppress, 4 VK012"},
 		{"whole file", twice + "\n\n# valkey-lint: ignore-file=VK012 because I want to\n", ""},
@@ -39,7 +39,7 @@ func TestSuppression(t *testing.T) {
 		{"an error", "master:\n  replicaCount: 2 # valkey-lint: ignore=VK101 because I want to\n", "2 VK101, 2 VK023 VK101 is an error here, and cannot be suppressed: Helm refuses it, too"},
 		{"itself", "# valkey-lint: ignore-file=VK023 because I want to\n# valkey-lint: ignore=VK012 because I want to\nreplica: {}\n", "1 VK023 there is no VK023 here to suppress, 2 VK023 there is no VK012 here to suppress"},
 		{"in a file of several documents", twice + " # valkey-lint: ignore=VK012 because I want to\n---\nauth: {}\n# valkey-lint: ignore-file=VK011 because I want to\n", "5 VK011, 6 VK023 VK011 is an error here, and cannot be suppressed: Helm refuses it, too"},
-		{"in a text", "master:\n  configuration: |\n    # valkey-lint: ignore=VK134 because I want to\n    nonsense yes\n    more-nonsense yes\n", "5 VK134"},
+		{"in a text", "master:\n  configuration: |\n    # valkey-lint: ignore=VK138 because I want to\n    maxmemory-policy allkeys-lru\n    maxmemory-policy allkeys-lfu\n", "5 VK138"},
 		{"in a file that is no YAML", "a: [\n# valkey-lint: ignore=VK012 because I want to\n", "3 VK010"},
 	}
 	c := openChart(t)

@@ -2,6 +2,7 @@ package lint
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 
 	"github.com/helm-valkey/helm-valkey/plugin/finding"
@@ -40,13 +41,13 @@ func (c *Chart) schemaFindings(v *values.Values, violations []schema.Violation, 
 		switch {
 		case violation.Kind == schema.UnknownKey:
 		case violation.Kind == schema.WrongType && v.Has(path):
-			found = append(found, valueFinding(v, violation, odd))
+			found = append(found, c.valueFinding(v, violation, odd))
 		case said[path.String()]:
 		case violation.Kind == schema.MissingKey && meant[path.String()]:
 		case violation.Kind == schema.MissingKey:
 			found = append(found, missingKey.At(v.Key(path), path[:len(path)-1].String(), violation.Message, violation.Fix))
 		default:
-			found = append(found, valueFinding(v, violation, odd))
+			found = append(found, c.valueFinding(v, violation, odd))
 		}
 	}
 	return found, nil
@@ -123,14 +124,16 @@ func readings(v *values.Values) map[finding.Position]values.Scalar {
 
 // valueFinding is the finding of a value that the schema refuses. Where Helm
 // reads it as another one than is written, it says so.
-func valueFinding(v *values.Values, violation schema.Violation, readings map[finding.Position]values.Scalar) finding.Finding {
+func (c *Chart) valueFinding(v *values.Values, violation schema.Violation, readings map[finding.Position]values.Scalar) finding.Finding {
 	path := values.Path(violation.Path)
 	message, fix := violation.Message, violation.Fix
 	at := v.Value(path)
 	reading, odd := readings[at]
 	value, isText := v.At(path).(string)
 	near := spelling.Nearest(value, violation.Allowed)
-	switch {
+	switch seconds := values.Text(v.At(path)) + "s"; {
+	case c.lacksUnit(path, v.At(path)):
+		return wrongForm.At(at, path.String(), "a duration needs a unit", "write "+seconds+" if you mean seconds")
 	case odd && reading.Read != nil:
 		message, fix = message+": "+readSentence(v, path, reading), "put quotes around the value"
 	case violation.Kind != schema.WrongType && isSecret(v, path):
@@ -139,6 +142,17 @@ func valueFinding(v *values.Values, violation schema.Violation, readings map[fin
 		message, fix = message+fmt.Sprintf("; did you mean %q?", near[0]), "write "+near[0]
 	}
 	return ruleOfKind[violation.Kind].At(at, path.String(), message, fix)
+}
+
+var digits = regexp.MustCompile(`^[0-9]+$`)
+
+// lacksUnit reports whether a value is a bare number where a duration belongs.
+func (c *Chart) lacksUnit(path values.Path, value any) bool {
+	if !digits.MatchString(values.Text(value)) {
+		return false
+	}
+	outline, err := c.outline()
+	return err == nil && outline.IsDuration(path)
 }
 
 // readSentence says what Helm reads the value at the path as.

@@ -2,13 +2,9 @@ package lint
 
 import (
 	"cmp"
-	"maps"
 	"math"
-	"regexp"
 	"slices"
 	"strings"
-
-	"github.com/helm-valkey/helm-valkey/plugin/values"
 )
 
 func missingRoomBesideData(s *settings) {
@@ -38,21 +34,6 @@ func policiesWithoutMaxmemory(s *settings) {
 	for _, l := range s.lines {
 		if l.Directive == "maxmemory-policy" && !strings.EqualFold(l.first(), "noeviction") {
 			s.says(l.At, "nothing is ever evicted, because there is no maxmemory")
-		}
-	}
-}
-
-var thousandthsOfBytes = regexp.MustCompile(`^[0-9.]+m$`)
-
-func memoryInThousandths(s *settings) {
-	for _, where := range append([]string{"entrypoint"}, s.roles...) {
-		for _, kind := range []string{"limits", "requests"} {
-			given, _ := s.at(where + ".resources." + kind).(map[string]any)
-			for _, name := range slices.Sorted(maps.Keys(given)) {
-				if text, ok := given[name].(string); ok && name != "cpu" && thousandthsOfBytes.MatchString(text) {
-					s.says(values.Path{where, "resources", kind, name}.String(), "%s means %s thousandths of a byte", text, strings.TrimSuffix(text, "m"))
-				}
-			}
 		}
 	}
 }

@@ -19,7 +19,7 @@ var untagged = regexp.MustCompile(`(^|/)[^/:]+(:latest)?$`)
 func latestTags(s *settings) {
 	for _, image := range []string{"entrypoint.image", "image"} {
 		if s.text(image+".tag") == "latest" && !s.has(image+".digest") {
-			s.says(image+".tag", "latest is another image tomorrow: pods of one release may then run different servers")
+			s.says(image+".tag", "latest is not a fixed tag, so pods may run different versions")
 		}
 	}
 	for _, role := range s.roles {
@@ -27,7 +27,7 @@ func latestTags(s *settings) {
 			for i, container := range s.items(role + "." + key) {
 				image, _ := container["image"].(string)
 				if image != "" && !strings.Contains(image, "@") && untagged.MatchString(image) {
-					s.says(fmt.Sprintf("%s.%s[%d].image", role, key, i), "%q is another image tomorrow: pods of one release may then run different ones", image)
+					s.says(fmt.Sprintf("%s.%s[%d].image", role, key, i), "the image %q has no fixed tag, so pods may run different versions", image)
 				}
 			}
 		}
@@ -56,9 +56,9 @@ func startScriptVariables(s *settings) {
 func unusedPersistence(s *settings) {
 	for _, role := range s.roles {
 		persistence := role + ".persistence."
-		unused, state := []string{"annotations", "dataSource", "labels", "selector", "size", "storageClass"}, "off"
+		unused, state := []string{"annotations", "dataSource", "labels", "selector", "size", "storageClass"}, "false"
 		if s.has(persistence + "enabled") {
-			unused, state = []string{"medium"}, "on"
+			unused, state = []string{"medium"}, "true"
 		}
 		for _, key := range unused {
 			usual := s.at("persistence." + key)
@@ -66,7 +66,7 @@ func unusedPersistence(s *settings) {
 				usual = "64Mi"
 			}
 			if s.has(persistence+key) && !reflect.DeepEqual(s.at(persistence+key), usual) {
-				s.says(persistence+key, "not used, because %senabled is %s", persistence, state)
+				s.says(persistence+key, "no effect while %senabled is %s", persistence, state)
 			}
 		}
 	}

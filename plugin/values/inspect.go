@@ -111,7 +111,7 @@ func duplicateMessage(name string, first, second *yaml.Node) string {
 	if plainText(first) != plainText(second) {
 		taken = "one of them by chance"
 	}
-	return fmt.Sprintf("key %q is here a second time (first in line %d): Helm takes %s and says nothing", name, first.Line, taken)
+	return fmt.Sprintf("duplicate key %q (first in line %d): Helm silently takes %s", name, first.Line, taken)
 }
 
 func (d *Document) inspectKey(key *yaml.Node, name string, path Path) {

@@ -32,7 +32,7 @@ func TestWhatRollsPods(t *testing.T) {
 		"nothing":                         {from: base, to: base},
 		"live configuration":              {from: base, to: "{auth: {existingSecret: own}, commonConfiguration: \"# a\\n MaxMemory 1gb\\ntimeout 5\", replica: {configuration: hz 20}}"},
 		"common configuration":            {from: base, to: "{auth: {existingSecret: own}, commonConfiguration: databases 20}", master: true, replica: true},
-		"a misspelt directive":            {from: base, to: "{auth: {existingSecret: own}, commonConfiguration: maxmemori 1gb}", master: true, replica: true},
+		"a misspelt directive":            {from: base, to: "{auth: {existingSecret: own}, commonConfiguration: search.timeout 500}", master: true, replica: true},
 		"the master's configuration":      {from: base, to: "{auth: {existingSecret: own}, master: {configuration: databases 20}}", master: true},
 		"the replicas' configuration":     {from: base, to: "{auth: {existingSecret: own}, replica: {configuration: databases 20}}", replica: true},
 		"autoscaling":                     {from: base, to: "{auth: {existingSecret: own}, replica: {autoscaling: {enabled: true, targetCPU: 50}}}"},

@@ -109,6 +109,20 @@ commonConfiguration: |
 	}
 }
 
+// TestMessagesOfHelm: Helm names what the user wrote, once, and in words that they know.
+func TestMessagesOfHelm(t *testing.T) {
+	t.Parallel()
+	for values, want := range map[string]string{
+		"resources: {limits: {memory: 4GB}}":           "(1 to fix):\n  resources.limits.memory: ",
+		"master: {resources: {limits: {memory: 4GB}}}": "(1 to fix):\n  master.resources.limits.memory: ",
+		"nodeSelector: [disk: ssd]":                    "got array, want null or object",
+		"tolerations: {key: a}":                        "got object, want null or array",
+	} {
+		_, err := rendering{values: values}.try(t)
+		require.ErrorContains(t, err, want)
+	}
+}
+
 // notes renders NOTES.txt, which `helm template` does not show and `helm install`
 // shows only with a cluster: with Helm 3's engine.
 func notes(t *testing.T, values string) string {

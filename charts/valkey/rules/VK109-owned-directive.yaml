@@ -19,14 +19,14 @@ check: |
   {{- $directive := .directive }}
   {{- $first := first .values | toString | trimAll "\"'" }}
   {{- if hasKey $owned $directive }}
-  {{ .at }}: {{ $directive }} is not for the configuration: {{ get $owned $directive }}
+  {{ .at }}: don't set {{ $directive }} here: {{ get $owned $directive }}
   {{- else if and (eq $directive "save") (eq (get $modes .path) "none") (not (has (join " " .values) (list "\"\"" "''"))) }}
   {{ .at }}: save contradicts the persistence mode none
   {{- else if and (eq $directive "rename-command") (has (lower $first) $spoken) }}
   {{ .at }}: {{ $first }} cannot be renamed: the entrypoint needs it under its name
   {{- end }}
   {{- end }}
-fix: take the line out of the configuration
+fix: remove the line
 doc: |
   The entrypoint writes the directives for the role, the topology, the passwords and the
   persistence mode, and changes some of them while the server runs. If you set them too, the

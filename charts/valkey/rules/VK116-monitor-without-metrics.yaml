@@ -5,11 +5,11 @@ check: |
   {{- if not (dig "enabled" false $metrics) }}
   {{- range list "serviceMonitor" "podMonitor" "prometheusRule" "dashboard" }}
   {{- if dig "enabled" false (get $metrics . | default dict) }}
-  metrics.{{ . }}.enabled: nothing is made of it, because metrics.enabled is off
+  metrics.{{ . }}.enabled: no effect while metrics.enabled is false
   {{- end }}
   {{- end }}
   {{- end }}
-fix: switch metrics.enabled on
+fix: set metrics.enabled to true
 doc: |
   `metrics.enabled` creates the metrics Service and opens the NetworkPolicy for Prometheus.
   Without it, a monitor finds nothing to scrape, and alerts and a dashboard have no data.

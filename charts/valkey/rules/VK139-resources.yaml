@@ -1,7 +1,7 @@
 id: VK139
-title: Resources that Kubernetes refuses
+title: Resources that cannot work
 check: |
-  {{- $all := dict "entrypoint" .Values.entrypoint }}
+  {{- $all := dict "backup" .Values.backup "entrypoint" .Values.entrypoint }}
   {{- range $role := splitList "," (include "valkey.roles" .) }}
   {{- $_ := set $all $role (get $.Values $role) }}
   {{- end }}
@@ -25,11 +25,28 @@ check: |
   {{ include "valkey.below" (list (print $where ".resources.limits") $name) }}: {{ quote $given }} is no quantity
   {{- end }}
   {{- end }}
+  {{- $sizes := dict "persistence.size" (($values | default dict).persistence | default dict).size }}
+  {{- range $kind := list "limits" "requests" }}
+  {{- range $name, $given := kindIs "map" (get $resources $kind) | ternary (get $resources $kind) dict }}
+  {{- if has $name (list "memory" "ephemeral-storage") }}
+  {{- $_ := set $sizes (printf "resources.%s.%s" $kind $name) $given }}
   {{- end }}
-fix: write memory as 512Mi or 2Gi and processors as 500m or 2, with no request above its limit
+  {{- end }}
+  {{- end }}
+  {{- range $path, $given := $sizes }}
+  {{- $bytes := include "valkey.quantity" $given | float64 }}
+  {{- if and (gt $bytes 0.0) (lt $bytes 1e6) }}
+  {{ $where }}.{{ $path }}: {{ $given }} is only {{ $bytes }} bytes{{ if hasSuffix "m" (toString $given) }}, because m means thousandths{{ end }}
+  {{- end }}
+  {{- end }}
+  {{- end }}
+fix: write sizes as 512Mi or 2Gi and CPUs as 500m or 2, with no request above its limit
 doc: |
   Kubernetes accepts suffixes such as `Ki`, `Mi`, `Gi` and `k`, `M`, `G`. A number without a
-  suffix is in bytes. `MB` and `gb` are not valid. A request is what is reserved for the
+  suffix is in bytes. `m` means one thousandth: `500m` is half a CPU, but also half a byte.
+  `MB` and `gb` are not valid. Sizes below one megabyte are refused.
+
+  A request is what is reserved for the
   container, and a limit is what it may use at most. If a request is above its limit, the
   API refuses the StatefulSet. If you only set a limit, the request is the same.
 bad:
@@ -58,6 +75,17 @@ bad:
           memory: 8Mi # the chart requests 16Mi by default
         requests:
           memory: 16Mi # <- here
+  - |
+    resources:
+      limits:
+        memory: 512 # <- here
+  - |
+    resources:
+      requests:
+        memory: 512m # <- here
+  - |
+    persistence:
+      size: 20 # <- here
 good:
   - |
     commonConfiguration: maxmemory 600mb

@@ -19,15 +19,39 @@ _server.tpl, _directives.tpl, _tls.tpl and _users.tpl. Every line that it prints
 [
 {{- range $path, $_ := .Files.Glob "rules/VK1*.yaml" -}}
 {{- $rule := $.Files.Get $path | fromYaml -}}
+{{- $seen := dict -}}
 {{- range splitList "\n" (tpl $rule.check $input) -}}
 {{- with trim . -}}
+{{- $finding := include "valkey.asWritten" (list $.Values .) -}}
+{{- if not (hasKey $seen $finding) -}}
+{{- $_ := set $seen $finding true -}}
 {{- $comma -}}
-{{- printf "%s (fix: %s) [%s]" . (trim $rule.fix) $rule.id | toJson -}}
+{{- printf "%s (fix: %s) [%s]" $finding (trim $rule.fix) $rule.id | toJson -}}
 {{- $comma = "," -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
+{{- end -}}
 ]
+{{- end -}}
+
+{{/*
+valkey.asWritten: list of the values and a finding → the finding, without the role at the start of its path if
+the setting was made for all pods: `resources.limits`, not `master.resources.limits`.
+*/}}
+{{- define "valkey.asWritten" -}}
+{{- $path := regexFind `^(master|replica|sentinel|cluster)[.][^:\[]+` (last .) | splitList "." -}}
+{{- $own := get (first .) (first $path) -}}
+{{- $general := first . -}}
+{{- range rest $path -}}
+{{- $own = index (kindIs "map" $own | ternary $own dict) . -}}
+{{- $general = index (kindIs "map" $general | ternary $general dict) . -}}
+{{- end -}}
+{{- if and (rest $path) (kindIs "invalid" $own) (not (kindIs "invalid" $general)) -}}
+{{- last . | trimPrefix (print (first $path) ".") -}}
+{{- else -}}
+{{- last . -}}
+{{- end -}}
 {{- end -}}
 
 {{/*

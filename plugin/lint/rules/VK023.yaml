@@ -32,10 +32,9 @@ bad:
       replicaCount: 2
 good:
   - |
-    # valkey-lint: ignore=VK134 because our build of the server has this directive
+    # valkey-lint: ignore=VK138 because the application sets maxmemory
     commonConfiguration: |
-      maxmemory 1gb
-      our-own-directive yes
+      maxmemory-policy allkeys-lru
   - |
     replica:
       podLabels:
