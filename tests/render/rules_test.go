@@ -104,7 +104,7 @@ commonConfiguration: |
   replicaof a 1
 `
 	_, err := rendering{values: values, args: []string{"--skip-schema-validation"}}.try(t)
-	for _, want := range []string{"(8 to fix)", "[VK103]", "[VK104]", "[VK105]", "[VK107]", "commonConfiguration[0]: port", "commonConfiguration[1]: replicaof", "[VK111]"} {
+	for _, want := range []string{"(8 to fix)", "[VK103]", "[VK104]", "[VK105]", "[VK107]", "commonConfiguration[0]: don't set port", "commonConfiguration[1]: don't set replicaof", "[VK111]"} {
 		require.ErrorContains(t, err, want)
 	}
 }
