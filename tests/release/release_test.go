@@ -45,10 +45,7 @@ func TestRelease(t *testing.T) {
 		{"GitHub Action", m.action},
 		{"other systems", m.otherSystems},
 	} {
-		t.Run(test.name, func(t *testing.T) {
-			t.Parallel()
-			test.do(t)
-		})
+		t.Run(test.name, test.do)
 	}
 }
 
