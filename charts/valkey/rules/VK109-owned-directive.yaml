@@ -64,7 +64,7 @@ bad:
   - |
     commonConfiguration: |
       # <- here
-      aclfile /etc/valkey/secret/users.acl
+      aclfile /etc/valkey/users.acl
   - |
     sentinel:
       enabled: true

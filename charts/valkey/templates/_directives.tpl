@@ -147,8 +147,8 @@ log-format one-of:legacy,logfmt,json 8.1 -
 log-timestamp-format one-of:legacy,iso8601,milliseconds 8.1 -
 logfile text
 loglevel one-of:debug,verbose,notice,warning,nothing
-lua-enable-deprecated-api yes-no 8.1 -
-lua-enable-insecure-api yes-no 8.1 -
+lua-enable-deprecated-api yes-no
+lua-enable-insecure-api yes-no 7.2 -
 lua-replicate-commands text
 lua-time-limit number
 masterauth text

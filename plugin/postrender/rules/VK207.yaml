@@ -9,18 +9,18 @@ bad:
     apiVersion: v1
     kind: ConfigMap
     metadata:
-      name: demo-valkey-common
+      name: demo-valkey-configuration
       labels: {helm.sh/chart: valkey-0.1.0}
     data:
-      valkey.conf: |
+      common.conf: |
         requirepass hunter2
 good:
   - |
     apiVersion: v1
     kind: ConfigMap
     metadata:
-      name: demo-valkey-common
+      name: demo-valkey-configuration
       labels: {helm.sh/chart: valkey-0.1.0}
     data:
-      valkey.conf: |
+      common.conf: |
         maxmemory 1gb
