@@ -29,6 +29,7 @@ import (
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/clock"
 	"github.com/helm-valkey/helm-valkey/entrypoint/controller"
+	"github.com/helm-valkey/helm-valkey/entrypoint/data"
 	"github.com/helm-valkey/helm-valkey/entrypoint/endpoint"
 	"github.com/helm-valkey/helm-valkey/entrypoint/engine"
 	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
@@ -57,13 +58,14 @@ type Agent struct {
 	discovery     *peer.Discovery
 	directory     peer.Directory
 	records       *records
-	endpoint      *endpoint.Endpoint // the write endpoint; nil if there is none
-	sentinel      *sentinel.Server   // tells clients where the master is; nil unless this is a Sentinel's pod
-	cancelSurveys context.CancelFunc // of the external master
-	clientsGone   atomic.Bool        // this pod is shutting down, and its clients use other pods
-	promoting     sync.Mutex         // held while the operator's promote command runs
-	shards        shards             // the other shards of the release
-	shared        shared             // scripts and settings of clients
+	endpoint      *endpoint.Endpoint         // the write endpoint; nil if there is none
+	sentinel      *sentinel.Server           // tells clients where the master is; nil unless this is a Sentinel's pod
+	cancelSurveys context.CancelFunc         // of the external master
+	clientsGone   atomic.Bool                // this pod is shutting down, and its clients use other pods
+	promoting     sync.Mutex                 // held while the operator's promote command runs
+	shards        shards                     // the other shards of the release
+	volume        atomic.Pointer[data.Usage] // nil without a volume
+	shared        shared                     // scripts and settings of clients
 }
 
 // report passes an event to the controller.
@@ -91,6 +93,7 @@ func (a *Agent) Run(stopping context.Context) int {
 	}
 	if !a.witness() {
 		go func() { a.report(controller.Gone{Code: a.server.Run()}) }()
+		go a.watchVolume(ctx)
 	}
 	if a.endpoint != nil {
 		go a.syncShared(ctx)

@@ -3,20 +3,40 @@
 package agent
 
 import (
+	"context"
 	"path/filepath"
+	"slices"
+	"time"
 
+	"github.com/helm-valkey/helm-valkey/entrypoint/clock"
 	"github.com/helm-valkey/helm-valkey/entrypoint/data"
 )
 
 // The agent's files beside the data. The pod works without any of them.
 const (
 	backupFile   = "entrypoint-backup.json"   // the times of the last backups
+	historyFile  = "entrypoint-history.json"  // the last changes of the master
 	passwordFile = "entrypoint-password.json" // which passwords are valid
 	settingsFile = "entrypoint-settings.json" // what clients have set at run time
 	// restoreFile has the name of the backup that the data beside it comes from, until all shards are restored.
 	// Without it, the others would take that data for newer than the backup after a restart, and start empty.
 	restoreFile = "entrypoint-restore.json"
 )
+
+const filesEvery = 2 * time.Second
+
+// watchVolume measures the volume, and saves the history when it has changed. Both may wait for the disk.
+func (a *Agent) watchVolume(ctx context.Context) {
+	for saved := a.snapshot().History; ctx.Err() == nil; _ = clock.Sleep(ctx, filesEvery) {
+		if usage, err := data.UsageOf(a.settings.Data.Dir); err == nil && a.settings.Data.Volume {
+			a.volume.Store(&usage)
+		}
+		if history := a.snapshot().History; !slices.Equal(history, saved) {
+			a.save(historyFile, history, data.Cached)
+			saved = history
+		}
+	}
+}
 
 // path returns the path of a file in the data directory.
 func (a *Agent) path(file string) string { return filepath.Join(a.settings.Data.Dir, file) }

@@ -48,6 +48,7 @@ func New(s settings.Settings, binary string, release engine.Release, children *p
 	start.Last = dir.Last
 	if !a.witness() {
 		a.load(restoreFile, &start.Chosen)
+		a.load(historyFile, &start.History)
 		a.loadPasswords()
 		a.loadSettings()
 	}

@@ -100,7 +100,7 @@ func (a *Agent) Metrics() metrics.Pod {
 		Info: s.Observed.Info, Engine: a.release.Engine, Release: a.release.Version(), Role: controller.RoleOf(s.Observed),
 		Up: s.Observed.Process != 0 && clock.Now()-s.Observed.Answered <= freshFor, Ready: a.ready(s) == nil,
 		Waiting: s.NoMasterSince > 0 && clock.Now()-s.NoMasterSince >= min(waitingAfter, a.settings.Election.BootstrapWait), Fenced: s.State == mastership.StateFenced, Leaving: s.Leaving, Term: s.Promised.Number,
-		Restarts: s.Counters.Restarts, Handovers: s.Counters.Handovers, Diverged: s.Observed.Diverged, FailedSyncs: s.Observed.FailedSyncs,
+		Restarts: s.Counters.Restarts, Failovers: s.Counters.Failovers, Handovers: s.Counters.Handovers, Diverged: s.Observed.Diverged, FailedSyncs: s.Observed.FailedSyncs,
 		Lost:   s.Loss.Until,
 		Copies: 1 + len(s.Peers), MaxLag: a.settings.Replication.MaxLag, Names: s.Names, OldLogins: a.oldLogins(s), Slots: s.Slots,
 		Exporter: a.settings.ExporterNames,
@@ -108,8 +108,9 @@ func (a *Agent) Metrics() metrics.Pod {
 	if s.State == mastership.StateFollowing {
 		p.External = &metrics.External{LinkUp: s.Observed.Linked(), Lag: s.Lag()}
 	}
-	if s.Backups.Began > 0 {
-		p.Backup = &s.Backups.Good
+	p.BackupBegan, p.BackupGood = s.Backups.Began, s.Backups.Good
+	if usage := a.volume.Load(); usage != nil {
+		p.VolumeUsed, p.VolumeSize = usage.Used, usage.Size
 	}
 	if certs := a.settings.TLS.Certs; certs != nil {
 		p.Expires = certs.Expires()

@@ -8,6 +8,7 @@ import (
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/clock"
 	"github.com/helm-valkey/helm-valkey/entrypoint/controller"
+	"github.com/helm-valkey/helm-valkey/entrypoint/data"
 	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
 	"github.com/helm-valkey/helm-valkey/entrypoint/metrics"
 )
@@ -27,6 +28,7 @@ type Status struct {
 	Members   []mastership.Member     `json:"members"`
 	Peers     []controller.PeerStatus `json:"peers"`
 	Loss      mastership.Loss         `json:"loss,omitzero"` // the last mastership whose writes are lost
+	History   []controller.Change     `json:"history,omitempty"`
 
 	Address       string         `json:"address"`
 	Engine        string         `json:"engine"`
@@ -44,13 +46,14 @@ type Status struct {
 
 // Data describes the server's data and its files.
 type Data struct {
-	Keys        int64  `json:"keys"`
-	HasData     bool   `json:"hasData"` // keys or functions
-	Persistence string `json:"persistence"`
-	Volume      bool   `json:"volume"`
-	Loading     bool   `json:"loading"`
-	DiskFails   bool   `json:"diskFails,omitempty"` // the server can't write its files
-	Damaged     bool   `json:"damaged,omitempty"`   // no server runs, because it can't load its data
+	Keys        int64       `json:"keys"`
+	HasData     bool        `json:"hasData"` // keys or functions
+	Persistence string      `json:"persistence"`
+	Volume      bool        `json:"volume"`
+	Usage       *data.Usage `json:"usage,omitempty"` // of the volume
+	Loading     bool        `json:"loading"`
+	DiskFails   bool        `json:"diskFails,omitempty"` // the server can't write its files
+	Damaged     bool        `json:"damaged,omitempty"`   // no server runs, because it can't load its data
 }
 
 // Replication is the server's position, and its links to other servers.
@@ -109,10 +112,10 @@ func (a *Agent) Status() Status {
 	observed, i := s.Observed, s.Observed.Info
 	status := Status{
 		Pod: a.settings.PodName, Role: controller.RoleOf(observed), State: s.State, Reason: s.Reason, Elsewhere: s.Elsewhere, Leaving: s.Leaving,
-		Term: s.Promised.Number, Leader: s.Leader, Members: s.Members, Peers: s.Peers, Loss: s.Loss, Slots: s.Slots,
+		Term: s.Promised.Number, Leader: s.Leader, Members: s.Members, Peers: s.Peers, Loss: s.Loss, History: s.History, Slots: s.Slots,
 		Address: controller.Address(a.settings), Engine: a.release.Engine, Release: a.release.Version(),
 		Data: Data{
-			Keys: i.Keys(), HasData: i.HasData(), Persistence: a.settings.Data.Persistence, Volume: a.settings.Data.Volume,
+			Keys: i.Keys(), HasData: i.HasData(), Persistence: a.settings.Data.Persistence, Volume: a.settings.Data.Volume, Usage: a.volume.Load(),
 			Loading: observed.Loading(), DiskFails: observed.UnwritableSince > 0, Damaged: observed.Damaged,
 		},
 		Replication: Replication{

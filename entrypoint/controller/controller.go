@@ -13,6 +13,7 @@
 //	leave.go         shuts the pod down
 //	replaced.go      keeps a pod that was deleted by force away from the others
 //	giveup.go        elects a master without the pods that are silent, in releases without failover
+//	history.go       records the changes of the master, for people
 //	external.go      follows an external master, until promote.go ends that
 //	growth.go        takes a release from one master to shards
 //	othershards.go   what pods of other shards report, and one cluster of all servers
@@ -65,6 +66,7 @@ type Controller struct {
 	leaving  leaving
 	counters Counters
 	behind   Behind
+	history  history
 	backups  backup.Record
 	restore  restore
 	sharding
@@ -91,6 +93,7 @@ type Start struct {
 	Created int64
 	Backup  backup.Record // the last one
 	Chosen  backup.Chosen // the backup that is being restored
+	History []Change
 
 	MemoryLimit int64 // of the container; 0: there is none
 	Growth      peer.Growth
@@ -131,6 +134,7 @@ type Workers interface {
 // Counters count events since this process started.
 type Counters struct {
 	Restarts  int
+	Failovers int            // in which this pod became master
 	Handovers map[string]int // by result
 }
 
@@ -141,6 +145,7 @@ func New(o Options, start Start, now time.Duration) *Controller {
 	c.messages = messages{inFlight: map[string]int{}, silent: map[string]bool{}}
 	c.counters.Handovers = map[string]int{}
 	c.otherShards = map[string]*shardState{}
+	c.history = history{epoch: start.Epoch, changes: start.History}
 	c.desired.Frozen = true // no writes before the machine has decided
 	c.restore.chosen, c.growth.state = start.Chosen, start.Growth
 	c.external = external{address: externalMaster(o.Settings, start.Record.Members), memoryLimit: start.MemoryLimit}
@@ -359,6 +364,7 @@ func (c *Controller) step(event mastership.Event) {
 	}
 	c.wakeAt(out.Wake)
 	c.status = c.machine.Status()
+	c.recordHistory(out.Kill)
 	c.updateRoute()
 	if c.desired.MinReplicas == mastership.Fenced {
 		c.cancelMove() // another master may have newer keys

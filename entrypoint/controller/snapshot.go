@@ -40,6 +40,7 @@ type Snapshot struct {
 	NoMasterSince time.Duration // since when there is no master; 0: there is one
 	Counters      Counters
 	Behind        Behind
+	History       []Change
 	Survey        migrate.Survey // of the external master
 	Target        migrate.Target // of its data
 	OthersSeed    bool           // another shard has not taken over its data yet
@@ -98,7 +99,7 @@ func (c *Controller) publish() {
 	c.trackLag(status.Leader)
 	s := &Snapshot{
 		Status: status, Observed: c.observed.Status, Leaving: c.leaving.requested(), Frozen: c.frozen != 0, NoMasterSince: c.election.noMasterSince,
-		Names: c.registry.names(), Counters: c.counters, Behind: c.behind, Backups: c.backups,
+		Names: c.registry.names(), Counters: c.counters, Behind: c.behind, History: c.history.changes, Backups: c.backups,
 		Survey: c.external.survey, Elsewhere: c.waitsForData(), Stuck: stuck,
 	}
 	if c.external.address != "" {

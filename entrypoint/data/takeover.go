@@ -72,15 +72,6 @@ func measure(path string) (written, size int64, err error) {
 	return written, size, err
 }
 
-// free returns how many bytes can still be written to a volume.
-func free(path string) (int64, error) {
-	var s syscall.Statfs_t
-	if err := syscall.Statfs(path, &s); err != nil {
-		return 0, fmt.Errorf("read the free space of the volume: %w", err)
-	}
-	return int64(s.Bavail) * s.Bsize, nil
-}
-
 // copyTree copies a file, or a directory of files. The manifest of append-only files is the last one in the directory, and
 // is copied first. If the other server starts new files meanwhile, a listed file is missing, which is an error.
 func copyTree(from, to string) error {

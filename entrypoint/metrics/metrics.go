@@ -31,6 +31,7 @@ type Pod struct {
 	Leaving         bool // told to stop
 	Term            uint64
 	Restarts        int               // of the server in place
+	Failovers       int               // in which this pod became master
 	Handovers       map[string]int    // by result
 	Diverged        int               // how often writes were saved that no other pod had
 	Lost            int64             // the Unix time when this pod became master without the writes of a later one; 0: never
@@ -44,7 +45,10 @@ type Pod struct {
 	Expires         time.Time         // the server's certificate; zero without TLS
 	Slots           *Slots            // nil unless the release has shards
 	Exporter        bool              // also write them with redis_exporter's names
-	Backup          *int64            // start of the last successful backup; nil before the first attempt
+	BackupBegan     int64             // the Unix time when the last backup started; 0: none did
+	BackupGood      int64             // the same for the last one that succeeded
+	VolumeUsed      int64
+	VolumeSize      int64 // 0: there is no volume
 }
 
 // Slots are those that the keys of a release with shards are divided into.
@@ -131,8 +135,13 @@ func Write(to io.Writer, s Pod) error {
 	w.external(s.External)
 	w.certificate(s.Expires)
 	w.slots(s.Slots)
-	if s.Backup != nil {
-		w.one("valkey_backup_last_success_timestamp_seconds", gauge, "Time of the data in the last good backup; 0 if none succeeded.", *s.Backup)
+	if s.VolumeSize > 0 {
+		w.one("valkey_volume_used_bytes", gauge, "Space in use on the data volume.", s.VolumeUsed)
+		w.one("valkey_volume_size_bytes", gauge, "Size of the data volume.", s.VolumeSize)
+	}
+	if s.BackupBegan > 0 {
+		w.one("valkey_backup_last_attempt_timestamp_seconds", gauge, "Time when the last backup started.", s.BackupBegan)
+		w.one("valkey_backup_last_success_timestamp_seconds", gauge, "Time of the data in the last good backup; 0 if none succeeded.", s.BackupGood)
 	}
 	for _, m := range fields {
 		w.field(s.Info, m.metric)
@@ -186,6 +195,7 @@ func (w writer) pod(s Pod) {
 	w.one("valkey_ready", gauge, "1 if the pod is ready.", bit(s.Ready))
 	w.one("valkey_holding", gauge, "1 while there is no master, and pods are missing that an election needs.", bit(s.Waiting))
 	w.one("valkey_term", gauge, "Number of the mastership that this pod follows.", s.Term)
+	w.one("valkey_failovers_total", counter, "Times that this pod became master without a handover.", s.Failovers)
 	w.one("valkey_restarts_total", counter, "Restarts of the server in place, after it died.", s.Restarts)
 	w.one("valkey_failed_full_syncs_total", counter, "Full resyncs from the master that failed.", s.FailedSyncs)
 	w.one("valkey_old_password_connections", gauge, "Connections of clients that logged in with an old password.", s.OldLogins)

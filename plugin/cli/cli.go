@@ -78,6 +78,7 @@ func (a *app) root() *cobra.Command {
 	}
 	root.AddCommand(
 		a.status(),
+		a.history(),
 		a.lint(),
 		a.migrate(),
 		a.postRender(),

@@ -5,9 +5,9 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
-	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -30,15 +30,18 @@ type statusOptions struct {
 func (a *app) status() *cobra.Command {
 	o := statusOptions{format: newChoice("text", "json")}
 	c := &cobra.Command{
-		Use:   "status RELEASE",
+		Use:   "status [RELEASE]",
 		Short: "Show how a release is, what is wrong with it, and what to do",
 		Long: `Shows the pods of a release: which is master, which replicas are in sync, how
 much they have to do, and what is wrong. The exit code is 1 if anything is.
+Without a name, it shows one line for each release, in all namespaces.
 
 It needs kubectl, and the right to run commands in the release's pods.`,
-		Args:              cobra.ExactArgs(1),
+		Args:              cobra.MaximumNArgs(1),
 		ValidArgsFunction: cobra.NoFileCompletions,
-		RunE:              a.does(func(ctx context.Context, args []string) (int, error) { return a.runStatus(ctx, args[0], o) }),
+		RunE: a.does(func(ctx context.Context, args []string) (int, error) {
+			return a.runStatus(ctx, strings.Join(args, ""), o)
+		}),
 	}
 	o.format.addTo(c, "output", "o", "output format")
 	c.Flags().BoolVarP(&o.watch, "watch", "w", false, "show it again every two seconds")
@@ -74,50 +77,127 @@ func (s streams) runStatus(ctx context.Context, release string, o statusOptions)
 	}
 }
 
-func (s streams) showStatus(ctx context.Context, kubectl driver.Kubectl, release string, o statusOptions) (int, error) {
-	r, err := look(ctx, kubectl, release, o.timeout)
+func (s streams) showStatus(ctx context.Context, kubectl driver.Kubectl, name string, o statusOptions) (int, error) {
+	releases, err := readReleases(ctx, kubectl, name, o.timeout)
 	if err != nil {
 		return 0, err
 	}
 	var page bytes.Buffer
-	if o.format.value == "json" {
-		err = json.NewEncoder(&page).Encode(r)
-	} else {
-		if o.watch {
-			page.WriteString(clearTerminal)
+	if o.watch && o.format.value == "text" {
+		page.WriteString(clearTerminal)
+	}
+	code := Clean
+	for _, r := range releases {
+		if len(r.Problems) > 0 {
+			code = Findings
 		}
-		err = r.Text(&page)
+		switch {
+		case o.format.value == "json":
+			err = json.NewEncoder(&page).Encode(r)
+		case name == "":
+			err = r.Summary(&page)
+		default:
+			err = r.Text(&page)
+		}
+		if err != nil {
+			return 0, err
+		}
 	}
-	if err == nil {
-		_, err = page.WriteTo(s.out)
-	}
-	if len(r.Problems) > 0 {
-		return Findings, err
-	}
-	return Clean, err
+	_, err = page.WriteTo(s.out)
+	return code, err
 }
 
-// look collects the state of a release from Kubernetes and from its pods.
-func look(ctx context.Context, kubectl driver.Kubectl, name string, timeout time.Duration) (*status.Release, error) {
-	namespace := os.Getenv("HELM_NAMESPACE")
-	list, err := kubectl.Get(ctx, namespace, "statefulsets,pods", ours.InstanceLabel+"="+name)
+func (a *app) history() *cobra.Command {
+	var timeout time.Duration
+	c := &cobra.Command{
+		Use:   "history RELEASE",
+		Short: "Show when and why the master of a release has changed",
+		Long: `Shows the last changes of the master, as the pods remember them. GAP is the time
+from the last sign of the old master to the election of the new one.
+
+It needs kubectl, and the right to run commands in the release's pods.`,
+		Args:              cobra.ExactArgs(1),
+		ValidArgsFunction: cobra.NoFileCompletions,
+		RunE:              a.does(func(ctx context.Context, args []string) (int, error) { return a.runHistory(ctx, args[0], timeout) }),
+	}
+	c.Flags().DurationVar(&timeout, "timeout", 5*time.Second, "how long to wait for a pod's answer")
+	return c
+}
+
+func (s streams) runHistory(ctx context.Context, name string, timeout time.Duration) (int, error) {
+	kubectl, err := driver.FindKubectl(os.Environ())
 	if err != nil {
-		return nil, fmt.Errorf("read release %s: %w", name, err)
+		return 0, err
 	}
-	objects, err := manifest.Parse(list)
+	releases, err := readReleases(ctx, kubectl, name, timeout)
 	if err != nil {
-		return nil, fmt.Errorf("read release %s: %w", name, err)
+		return 0, err
 	}
-	r := &status.Release{Name: name, Namespace: cmp.Or(namespace, "default"), Pods: status.Pods(objects, time.Now())}
-	if len(objects) > 0 {
-		r.Namespace = cmp.Or(objects[0].Namespace(), r.Namespace) // kubectl may have chosen it
+	code := Clean
+	for _, p := range releases[0].Pods {
+		if reason := cmp.Or(p.Down, p.Silent); reason != "" {
+			fmt.Fprintf(s.err, "%s can't be asked (%s): changes may be missing\n", p.Name, reason)
+			code = Findings
+		}
 	}
-	if !slices.ContainsFunc(objects, ours.Is) {
-		return nil, fmt.Errorf("no release %s of the valkey chart in namespace %s: name another with --namespace", name, r.Namespace)
+	return code, status.WriteHistory(s.out, releases[0].History)
+}
+
+// readReleases collects the state of a release from Kubernetes and from its pods. Without a name, it does so for all releases in
+// all namespaces.
+func readReleases(ctx context.Context, kubectl driver.Kubectl, name string, timeout time.Duration) ([]*status.Release, error) {
+	namespace, selector, flags := os.Getenv("HELM_NAMESPACE"), ours.InstanceLabel+"="+name, []string{}
+	if name == "" {
+		selector, flags = ours.FullnameLabel, []string{"--all-namespaces"}
 	}
-	ask(ctx, kubectl, namespace, r.Pods, timeout)
-	r.Judge(time.Now())
-	return r, nil
+	objects, err := getObjects(ctx, kubectl, namespace, "statefulsets,pods", selector, flags...)
+	if err != nil {
+		return nil, fmt.Errorf("read the pods: %w", err)
+	}
+	releases := status.Releases(objects, time.Now())
+	switch {
+	case len(releases) > 0:
+	case name == "":
+		return nil, errors.New("no release of the valkey chart in any namespace")
+	default:
+		return nil, fmt.Errorf("no release %s of the valkey chart in namespace %s: name another with --namespace", name, cmp.Or(namespace, "default"))
+	}
+	for _, r := range releases {
+		ask(ctx, kubectl, r.Namespace, r.Pods, timeout)
+		findCauses(ctx, kubectl, r, timeout)
+		r.Judge(time.Now())
+	}
+	return releases, nil
+}
+
+func getObjects(ctx context.Context, kubectl driver.Kubectl, namespace, kinds, selector string, flags ...string) ([]manifest.Object, error) {
+	list, err := kubectl.Get(ctx, namespace, kinds, selector, flags...)
+	if err != nil {
+		return nil, err
+	}
+	return manifest.Parse(list)
+}
+
+// findCauses reads events and logs for pods that don't run. Without the right to that, their status has to do.
+func findCauses(ctx context.Context, kubectl driver.Kubectl, r *status.Release, timeout time.Duration) {
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	events := sync.OnceValue(func() []manifest.Object {
+		events, _ := getObjects(ctx, kubectl, r.Namespace, "events", "", "--field-selector=type=Warning")
+		return events
+	})
+	var all sync.WaitGroup
+	for _, p := range r.Pods {
+		all.Go(func() {
+			if p.Crashes() {
+				log, _ := kubectl.Logs(ctx, driver.Container{Namespace: r.Namespace, Pod: p.Name, Name: ours.ServerContainer})
+				p.ReadLog(log)
+			} else if p.Down != "" {
+				p.ReadEvents(events())
+			}
+		})
+	}
+	all.Wait()
 }
 
 // ask queries all pods concurrently. The timeout applies to each of them.
@@ -136,7 +216,7 @@ func ask(ctx context.Context, kubectl driver.Kubectl, namespace string, pods []*
 			case err == nil:
 				p.Hear(answer.Bytes())
 			case ctx.Err() != nil:
-				p.Silent = fmt.Sprintf("timeout of %s", timeout)
+				p.Silent, p.Late = fmt.Sprintf("timeout of %s", timeout), true
 			default:
 				p.Silent = cmp.Or(strings.Join(strings.Fields(said.String()), " "), err.Error())
 			}

@@ -75,7 +75,7 @@ func TestStatusIsWatched(t *testing.T) {
 	ctx, end := context.WithCancel(t.Context())
 	stdout := once{end: end}
 	require.Equal(t, Findings, Run(ctx, []string{"status", "hv", "--watch", "--timeout", "100ms"}, strings.NewReader(""), &stdout, io.Discard))
-	require.True(t, strings.HasPrefix(stdout.String(), clearTerminal+"POD "), stdout.String())
+	require.True(t, strings.HasPrefix(stdout.String(), clearTerminal+"hv"), stdout.String())
 }
 
 func TestStatusWithoutARelease(t *testing.T) {
@@ -86,7 +86,7 @@ func TestStatusWithoutARelease(t *testing.T) {
 	require.Equal(t, Failure, code)
 	require.Contains(t, stderr, "no release hv of the valkey chart in namespace shop")
 
-	const asleep = `{"kind":"StatefulSet","metadata":{"namespace":"shop","labels":{"helm.sh/chart":"valkey-0.1.0"}},"spec":{"replicas":0}}`
+	const asleep = `{"kind":"StatefulSet","metadata":{"namespace":"shop","labels":{"app.kubernetes.io/instance":"hv","helm.sh/chart":"valkey-0.1.0"}},"spec":{"replicas":0}}`
 	require.NoError(t, os.WriteFile(filepath.Join(os.Getenv("ANSWERS"), "objects.json"), []byte(`{"kind":"List","items":[`+asleep+`]}`), 0o644))
 	stdout, stderr, code := execute("", "status", "hv")
 	require.Equal(t, Clean, code, stderr)

@@ -46,6 +46,11 @@ func (k Kubectl) Get(ctx context.Context, namespace, kinds, selector string, fla
 	return k.output(ctx, slices.Concat(k.at(namespace), []string{"get", kinds, "--selector=" + selector, "--output=json"}, flags)...)
 }
 
+// Logs returns the last lines of a container's log.
+func (k Kubectl) Logs(ctx context.Context, of Container) ([]byte, error) {
+	return k.output(ctx, append(k.at(of.Namespace), "logs", of.Pod, "--container="+of.Name, "--tail=50")...)
+}
+
 // Patch applies a JSON merge patch to objects.
 func (k Kubectl) Patch(ctx context.Context, namespace, kind string, names []string, patch string, flags ...string) error {
 	_, err := k.output(ctx, slices.Concat(k.at(namespace), []string{"patch", kind}, names, []string{"--type=merge", "--patch=" + patch}, flags)...)

@@ -14,15 +14,17 @@ import (
 
 // Problem is a problem of a release, with a fix.
 type Problem struct {
-	Where   string `json:"where"` // a pod, or the common prefix of several pods
-	What    string `json:"what"`
-	Fix     string `json:"fix"`
-	Runbook string `json:"runbook"`
+	Where   string   `json:"where"`          // a pod, or the common prefix of several pods
+	Also    []string `json:"also,omitempty"` // others with the same problem
+	What    string   `json:"what"`
+	Fix     string   `json:"fix"`
+	Runbook string   `json:"runbook"`
 }
 
 // Runbooks in the documentation.
 const (
 	pages          = "https://github.com/helm-valkey/helm-valkey/blob/main/docs/"
+	somethingWrong = "operations.md#something-is-wrong"
 	noMaster       = "operations.md#there-is-no-master"
 	dataElsewhere  = "operations.md#change-the-architecture-or-a-name"
 	cutOff         = "operations.md#a-pod-is-cut-off"
@@ -36,6 +38,7 @@ const (
 	expires        = "operations.md#the-certificate-expires"
 	oldServer      = "operations.md#the-old-server-cant-be-reached"
 	sentinelBroken = "operations.md#a-sentinel-doesnt-know-the-master"
+	backupFails    = "operations.md#a-backup-fails-or-is-late"
 	writesLost     = "operations.md#writes-are-lost"
 	userBroken     = "users.md#if-a-user-doesnt-work"
 	unconfigured   = "operations.md#change-the-servers-configuration"
@@ -45,14 +48,23 @@ const (
 	allSlots = 16384
 	// almostFull is the fraction of a limit from which on usage is reported.
 	almostFull = 0.9
+	// volumeFull is the same for volumes: a server needs room to write its files anew.
+	volumeFull = 0.8
 	expireSoon = 7 * 24 * time.Hour
 	// lossFor is how long lost writes are reported.
 	lossFor = 24 * time.Hour
 )
 
-// Judge finds the problems of a release.
+// Judge finds the problems of a release. Causes come before their effects.
 func (r *Release) Judge(now time.Time) {
-	r.Problems = []Problem{}
+	r.Problems, r.now = []Problem{}, now
+	r.mergeHistory()
+	for _, p := range r.Pods {
+		r.container(p)
+	}
+	if r.apiTooSlow() {
+		return
+	}
 	masters := map[string]*Pod{}
 	for i, p := range r.Pods {
 		if i == 0 || p.Group != r.Pods[i-1].Group {
@@ -63,11 +75,39 @@ func (r *Release) Judge(now time.Time) {
 	for _, p := range r.Pods {
 		r.pod(p, masters[p.Group], now)
 	}
+	for _, b := range r.FailedBackups {
+		r.add(b.Pod, backupFails, "correct the values or the Secret, and try it: helm valkey backup RELEASE", "could not make a backup: %s", b.Message)
+	}
+}
+
+// container reports what Kubernetes knows.
+func (r *Release) container(p *Pod) {
+	if p.Killed != "" {
+		r.add(p.Name, memoryFull, "raise the memory limit, or lower maxmemory to at most three quarters of it", "ran out of memory %s ago (OOMKilled)", p.Killed)
+	}
+	if p.Down != "" && p.Stopping == "" {
+		r.down(p)
+	}
+}
+
+// apiTooSlow reports a problem if several pods run, and none has answered in time. They are hardly all cut off.
+func (r *Release) apiTooSlow() bool {
+	running := slices.DeleteFunc(slices.Clone(r.Pods), func(p *Pod) bool { return p.Down != "" })
+	if len(running) < 2 || slices.ContainsFunc(running, func(p *Pod) bool { return !p.Late }) {
+		return false
+	}
+	r.add(r.Name, somethingWrong, "helm valkey status RELEASE --timeout 1m", "can't be checked: kubectl exec takes too long in all pods, so the API server may be slow")
+	return true
 }
 
 func (r *Release) add(where, runbook, fix, what string, args ...any) {
+	what = fmt.Sprintf(what, args...)
+	if i := slices.IndexFunc(r.Problems, func(p Problem) bool { return p.What == what }); i >= 0 {
+		r.Problems[i].Also = append(r.Problems[i].Also, where)
+		return
+	}
 	fix = strings.NewReplacer("POD", where, "RELEASE", r.Name, "kubectl ", "kubectl -n "+r.Namespace+" ", "helm ", "helm -n "+r.Namespace+" ").Replace(fix)
-	r.Problems = append(r.Problems, Problem{Where: where, What: fmt.Sprintf(what, args...), Fix: fix, Runbook: pages + runbook})
+	r.Problems = append(r.Problems, Problem{Where: where, What: what, Fix: fix, Runbook: pages + runbook})
 }
 
 // master returns the master of a group according to the pods with the latest term, or nil.
@@ -135,14 +175,10 @@ func (r *Release) slots() {
 }
 
 func (r *Release) pod(p, master *Pod, now time.Time) {
-	if p.Killed != "" {
-		r.add(p.Name, memoryFull, "raise the memory limit, or lower maxmemory to at most three quarters of it", "ran out of memory %s ago (OOMKilled)", p.Killed)
-	}
 	switch {
 	case p.Stopping != "":
 		r.add(p.Name, upgradeHangs, "wait: it may stay until other pods are in sync. Don't delete it with --force", "has been stopping for %s", p.Stopping)
-	case p.Down != "":
-		r.down(p)
+	case p.Down != "": // see container
 	case p.Silent != "":
 		r.add(p.Name, cutOff, "check its node, network policies and service meshes", "doesn't answer: %s", p.Silent)
 	case p.Component == ours.Sentinel:
@@ -153,19 +189,6 @@ func (r *Release) pod(p, master *Pod, now time.Time) {
 		r.limits(p)
 		r.settings(p, now)
 	}
-}
-
-func (r *Release) down(p *Pod) {
-	runbook, fix := missing, "kubectl describe pod POD"
-	switch p.Down {
-	case "ErrImagePull", "ImagePullBackOff", "InvalidImageName", "CreateContainerConfigError", "CreateContainerError":
-		runbook, fix = upgradeHangs, "correct the values and upgrade again, or go back: helm rollback RELEASE"
-	case "CrashLoopBackOff", "RunContainerError", "Failed", "Unknown":
-		runbook, fix = crashes, "kubectl logs POD --previous --tail=50"
-	case "Missing":
-		fix = strings.TrimPrefix(p.Message, "its StatefulSet has not created it: ")
-	}
-	r.add(p.Name, runbook, fix, "doesn't run: %s", strings.TrimSuffix(p.Down+": "+p.Message, ": "))
 }
 
 // sentinel checks the master that a Sentinel reports, by address or host name.
@@ -233,8 +256,12 @@ func (r *Release) limits(p *Pod) {
 	if full(s.Clients.Proxied, s.Clients.MaxProxied) {
 		r.add(p.Name, refused, leaks+"proxy.maxConnections", "has %d of %d connections at its write endpoint", s.Clients.Proxied, s.Clients.MaxProxied)
 	}
+	if u := s.Data.Usage; u != nil && float64(u.Used) > volumeFull*float64(u.Size) {
+		twice := fmt.Sprintf("helm valkey resize RELEASE %dGi", 2*((u.Size-1)>>30+1))
+		r.add(p.Name, diskFails, twice, "uses %s of its volume's %s, and refuses writes when that is full", size(u.Used), size(u.Size))
+	}
 	if s.Data.DiskFails {
-		r.add(p.Name, diskFails, "kubectl exec POD -- df -h /data", "can't write its data to disk")
+		r.add(p.Name, diskFails, "kubectl logs POD --tail=50", "can't write its data to disk")
 	}
 }
 

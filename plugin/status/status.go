@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -15,10 +16,14 @@ import (
 
 // Release is a snapshot of the state of a release.
 type Release struct {
-	Name      string    `json:"release"`
-	Namespace string    `json:"namespace"`
-	Problems  []Problem `json:"problems"`
-	Pods      []*Pod    `json:"pods"`
+	Name          string    `json:"release"`
+	Namespace     string    `json:"namespace"`
+	Problems      []Problem `json:"problems"`
+	Pods          []*Pod    `json:"pods"`
+	History       []Change  `json:"history"` // of all pods
+	FailedBackups []Backup  `json:"failedBackups,omitempty"`
+
+	now time.Time // when it was judged
 }
 
 // Pod is the state of a pod, according to Kubernetes and to the pod itself.
@@ -35,8 +40,13 @@ type Pod struct {
 	Stopping string    `json:"stopping,omitempty"` // for how long
 	Killed   string    `json:"killed,omitempty"`   // time since it was OOMKilled, if that is recent
 	Silent   string    `json:"silent,omitempty"`   // why it does not answer although it runs
+	Late     bool      `json:"late,omitempty"`     // that is a timeout
 	Server   *Server   `json:"server,omitempty"`
 	Sentinel *Sentinel `json:"sentinel,omitempty"`
+
+	uid       string // of the pod; of its StatefulSet if it is missing
+	claims    []string
+	upgrading bool // its StatefulSet has pods of an earlier revision
 }
 
 // Server is the status that a pod with data reports. agent.Status documents the fields.
@@ -59,13 +69,21 @@ type Server struct {
 	Certificate   *Certificate  `json:"certificate,omitempty"`
 	Loss          Loss          `json:"loss,omitzero"`
 	External      *External     `json:"external,omitempty"`
+	History       []Change      `json:"history,omitempty"`
 }
 
 // Data describes the server's data and its files.
 type Data struct {
-	Keys      int64 `json:"keys"`
-	DiskFails bool  `json:"diskFails,omitempty"`
-	Damaged   bool  `json:"damaged,omitempty"`
+	Keys      int64  `json:"keys"`
+	DiskFails bool   `json:"diskFails,omitempty"`
+	Damaged   bool   `json:"damaged,omitempty"`
+	Usage     *Usage `json:"usage,omitempty"`
+}
+
+// Usage is how full a volume is, in bytes.
+type Usage struct {
+	Used int64 `json:"used"`
+	Size int64 `json:"size"`
 }
 
 // Replication is the state of a replica.
@@ -130,6 +148,22 @@ type Sentinel struct {
 	Master string `json:"master"`
 }
 
+// Releases returns the releases that these StatefulSets and pods belong to, in order. Their pods have not been asked yet.
+func Releases(objects []manifest.Object, now time.Time) (releases []*Release) {
+	byRelease := map[string][]manifest.Object{}
+	for _, o := range objects {
+		key := o.Namespace() + "/" + o.Label(ours.InstanceLabel)
+		byRelease[key] = append(byRelease[key], o)
+	}
+	for _, key := range slices.Sorted(maps.Keys(byRelease)) {
+		if own := byRelease[key]; slices.ContainsFunc(own, ours.Is) {
+			namespace, name, _ := strings.Cut(key, "/")
+			releases = append(releases, &Release{Name: name, Namespace: namespace, Pods: Pods(own, now), FailedBackups: failedBackups(own)})
+		}
+	}
+	return releases
+}
+
 // Pods returns all pods that the StatefulSets of a release should have, also missing ones. A hibernating
 // release has none.
 func Pods(objects []manifest.Object, now time.Time) []*Pod {
@@ -150,10 +184,11 @@ func Pods(objects []manifest.Object, now time.Time) []*Pod {
 			if set.Name() == p.Fullname+"-shard-0" && slices.ContainsFunc(objects, func(o manifest.Object) bool { return o.Kind() == "StatefulSet" && o.Name() == p.Fullname+"-master" }) {
 				p.Group = p.Fullname // the release grows into shards
 			}
+			p.upgrading = set.Text("status", "currentRevision") != set.Text("status", "updateRevision")
 			if o, ok := found[p.Name]; ok {
 				p.describe(o, now)
 			} else {
-				p.Down, p.Message = "Missing", "its StatefulSet has not created it: kubectl describe statefulset "+set.Name()
+				p.Down, p.uid = "Missing", set.Text("metadata", "uid")
 			}
 			all = append(all, p)
 		}
@@ -170,7 +205,12 @@ const recent = time.Hour
 
 // describe reads the state of the pod from its Kubernetes object.
 func (p *Pod) describe(o manifest.Object, now time.Time) {
-	p.Node = o.Text("spec", "nodeName")
+	p.Node, p.uid = o.Text("spec", "nodeName"), o.Text("metadata", "uid")
+	for _, volume := range o.Parts("spec", "volumes") {
+		if claim := volume.Text("persistentVolumeClaim", "claimName"); claim != "" {
+			p.claims = append(p.claims, claim)
+		}
+	}
 	if deadline, err := time.Parse(time.RFC3339, o.Text("metadata", "deletionTimestamp")); err == nil {
 		began := deadline.Add(-time.Duration(o.Number(0, "metadata", "deletionGracePeriodSeconds")) * time.Second)
 		p.Stopping = age(now.Sub(began))
@@ -192,6 +232,9 @@ func (p *Pod) describe(o manifest.Object, now time.Time) {
 		if reason := waiting.Text("reason"); reason != "" && reason != "PodInitializing" {
 			p.Down, p.Message = reason, waiting.Text("message")
 		}
+	}
+	if _, ended := server.Value("state", "terminated"); ended && p.Down == "Running" {
+		p.Down = "Error" // it is about to be restarted
 	}
 }
 

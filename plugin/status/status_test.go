@@ -87,14 +87,26 @@ func TestJudge(t *testing.T) {
 			for _, p := range p[:3] {
 				p.Server, p.Silent = nil, "Forbidden"
 			}
-		}, []string{"hv-master-0 doesn't answer: Forbidden #a-pod-is-cut-off", "hv-replica-0 doesn't answer: Forbidden #a-pod-is-cut-off", "hv-replica-1 doesn't answer: Forbidden #a-pod-is-cut-off"}},
+		}, []string{"hv-master-0 doesn't answer: Forbidden #a-pod-is-cut-off"}},
+		{"the API server is slow", func(p []*Pod) {
+			for _, p := range p {
+				p.Server, p.Sentinel, p.Silent, p.Late = nil, nil, "timeout of 5s", true
+			}
+		}, []string{"hv can't be checked: kubectl exec takes too long in all pods, so the API server may be slow #something-is-wrong"}},
+		{"a Secret is missing", func(p []*Pod) {
+			for _, p := range p {
+				p.Server, p.Sentinel, p.Down, p.Message = nil, nil, "Pending", `MountVolume.SetUp failed for volume "secrets" : secret "mine" not found`
+			}
+		}, []string{"hv-master-0 can't start: the Secret mine does not exist #replicas-are-missing", "hv has no master, and writes fail: no pod with data runs #there-is-no-master"}},
+		{"a volume fills up", func(p []*Pod) {
+			p[master].Server.Data.Usage, p[replica].Server.Data.Usage = &Usage{Used: 7 << 30, Size: 8 << 30}, &Usage{Used: 6 << 30, Size: 8 << 30}
+		}, []string{"hv-master-0 uses 7.0Gi of its volume's 8.0Gi, and refuses writes when that is full #the-disk-fails-or-is-full"}},
 		{"all pods are down", func(p []*Pod) {
 			for _, p := range p {
 				p.Server, p.Sentinel, p.Down = nil, nil, "Pending"
 			}
 		}, []string{
-			"hv has no master, and writes fail: no pod with data runs #there-is-no-master", "hv-master-0 doesn't run: Pending #replicas-are-missing",
-			"hv-replica-0 doesn't run: Pending #replicas-are-missing", "hv-replica-1 doesn't run: Pending #replicas-are-missing", "hv-sentinel-0 doesn't run: Pending #replicas-are-missing",
+			"hv-master-0 doesn't run: Pending #replicas-are-missing", "hv has no master, and writes fail: no pod with data runs #there-is-no-master",
 		}},
 		{"a bad image", func(p []*Pod) {
 			p[replica].Server, p[replica].Down, p[replica].Message = nil, "ImagePullBackOff", `Back-off pulling image "x"`
@@ -160,10 +172,56 @@ func TestJudge(t *testing.T) {
 func TestFixesCanBeCopied(t *testing.T) {
 	r := healthy(t)
 	r.Pods[1].Server, r.Pods[1].Down = nil, "CrashLoopBackOff"
-	r.Pods[2].Server, r.Pods[2].Down = nil, "ErrImagePull"
+	r.Pods[2].Server, r.Pods[2].Down, r.Pods[2].upgrading = nil, "ErrImagePull", true
 	r.Judge(now)
-	require.Equal(t, "kubectl -n shop logs hv-replica-0 --previous --tail=50", r.Problems[0].Fix)
+	require.Equal(t, "kubectl -n shop logs hv-replica-0 --tail=50", r.Problems[0].Fix)
 	require.Equal(t, "correct the values and upgrade again, or go back: helm -n shop rollback hv", r.Problems[1].Fix)
+}
+
+func TestHistory(t *testing.T) {
+	r := healthy(t)
+	at := now.Unix()
+	// The old master was cut off for an hour, and has missed a change.
+	r.Pods[0].Server.History = []Change{{Time: at, Term: 3, From: "hv-master-0", To: "hv-replica-1", Reason: "most pods did not answer it", Gap: time.Hour}}
+	first := Change{Time: at - 3600, Term: 2, From: "hv-master-0", To: "hv-replica-0", Gap: 1500 * time.Millisecond}
+	second := Change{Time: at - 60, Term: 3, From: "hv-replica-0", To: "hv-replica-1", Planned: true}
+	r.Pods[1].Server.History, r.Pods[2].Server.History = []Change{first, second}, []Change{first, second}
+	r.Pods[1].Server.History[1].Reason = "it was told to stop"
+	r.Judge(now)
+	var text strings.Builder
+	require.NoError(t, r.Text(&text))
+	require.Contains(t, text.String(), `
+TIME (UTC)           CHANGE    FROM          TO            GAP   REASON
+2026-06-01 11:00:00  failover  hv-master-0   hv-replica-0  1.5s  it stopped answering
+2026-06-01 11:59:00  handover  hv-replica-0  hv-replica-1  0.0s  it was told to stop
+`)
+}
+
+func TestReadLog(t *testing.T) {
+	for log, want := range map[string]string{
+		"{\"level\":\"ERROR\",\"msg\":\"invalid settings\",\"error\":\"no file\"}\n":                                 "invalid settings: no file",
+		"at line 9\n>>> 'maxmemroy'\nBad directive\n\n{\"level\":\"ERROR\",\"msg\":\"the server died too often\"}\n": ">>> 'maxmemroy' Bad directive",
+		"": "back-off",
+	} {
+		p := Pod{Message: "back-off"}
+		p.ReadLog([]byte(log))
+		require.Equal(t, want, p.Message)
+	}
+}
+
+// Only the last backup counts.
+func TestFailedBackups(t *testing.T) {
+	pod := func(name, day, phase string) string {
+		return `{"kind":"Pod","metadata":{"name":"` + name + `","creationTimestamp":"2026-06-` + day + `T00:00:00Z","labels":{"app.kubernetes.io/component":"backup"}},` +
+			`"status":{"phase":"` + phase + `","containerStatuses":[{"name":"backup","state":{"terminated":{"reason":"Error","message":"copying\nentrypoint: no such bucket\n"}}}]}}`
+	}
+	failed := func(pods ...string) []Backup {
+		objects, err := manifest.Parse([]byte(`{"kind":"List","items":[` + strings.Join(pods, ",") + `]}`))
+		require.NoError(t, err)
+		return failedBackups(objects)
+	}
+	require.Empty(t, failed(pod("a", "01", "Failed"), pod("b", "02", "Succeeded")))
+	require.Equal(t, []Backup{{"b", "entrypoint: no such bucket"}}, failed(pod("a", "01", "Succeeded"), pod("b", "02", "Failed"), pod("c", "03", "Running")))
 }
 
 // What Kubernetes says of pods that don't run.

@@ -7,16 +7,29 @@ import (
 	"slices"
 	"strings"
 	"text/tabwriter"
+	"time"
 )
 
-var headings = []string{"POD", "STATE", "SYNC", "TERM", "SLOTS", "MEMORY", "KEYS", "CLIENTS", "PROXIED", "OPS/S"}
+var headings = []string{"POD", "STATE", "SYNC", "TERM", "SLOTS", "MEMORY", "VOLUME", "KEYS", "CLIENTS", "PROXIED", "OPS/S"}
 
-// Text writes the release as a table, followed by its problems. They come last, so that they are visible
-// above the prompt.
+// Text shows at most maxChanges changes of the master, from the last changesFor.
+const (
+	maxChanges = 5
+	changesFor = 24 * time.Hour
+)
+
+// Text writes the problems of the release, its pods, and the last changes of its master.
 func (r *Release) Text(w io.Writer) error {
 	if len(r.Pods) == 0 {
 		_, err := fmt.Fprintf(w, "%s in namespace %s hibernates: it has no pods\n", r.Name, r.Namespace)
 		return err
+	}
+	for _, p := range r.Problems {
+		fmt.Fprintf(w, "%s %s\n", p.Where, p.What)
+		if len(p.Also) > 0 {
+			fmt.Fprintf(w, "  also: %s\n", strings.Join(p.Also, ", "))
+		}
+		fmt.Fprintf(w, "  fix: %s\n  see: %s\n\n", p.Fix, p.Runbook)
 	}
 	rows := [][]string{headings}
 	for _, p := range r.Pods {
@@ -39,12 +52,26 @@ func (r *Release) Text(w io.Writer) error {
 	if err := r.changed(w); err != nil {
 		return err
 	}
-	for _, p := range r.Problems {
-		if _, err := fmt.Fprintf(w, "\n%s %s\n  fix: %s\n  see: %s\n", p.Where, p.What, p.Fix, p.Runbook); err != nil {
+	recent := slices.DeleteFunc(slices.Clone(r.History), func(c Change) bool { return r.now.Sub(time.Unix(c.Time, 0)) > changesFor })
+	if len(recent) > 0 {
+		fmt.Fprintln(w)
+		if err := WriteHistory(w, recent[max(0, len(recent)-maxChanges):]); err != nil {
 			return err
 		}
 	}
 	_, err := fmt.Fprintf(w, "\n%s in namespace %s: %s\n", r.Name, r.Namespace, r.summary())
+	return err
+}
+
+// Summary writes the release in one line, with its first problem.
+func (r *Release) Summary(w io.Writer) error {
+	line := r.summary()
+	if len(r.Pods) == 0 {
+		line = "hibernates"
+	} else if len(r.Problems) > 0 {
+		line += ": " + r.Problems[0].Where + " " + r.Problems[0].What
+	}
+	_, err := fmt.Fprintf(w, "%s/%s: %s\n", r.Namespace, r.Name, line)
 	return err
 }
 
@@ -105,11 +132,14 @@ func (s *Server) cells() []string {
 	if s.Slots != nil {
 		slots = fmt.Sprint(s.Slots.Served)
 	}
-	proxied := ""
+	volume, proxied := "", ""
+	if u := s.Data.Usage; u != nil {
+		volume = size(u.Used) + "/" + size(u.Size)
+	}
 	if s.Clients.MaxProxied > 0 {
 		proxied = fmt.Sprint(s.Clients.Proxied)
 	}
-	return []string{s.sync(), fmt.Sprint(s.Term), slots, memory, fmt.Sprint(s.Data.Keys), fmt.Sprint(s.Clients.Connected), proxied, fmt.Sprint(s.Clients.Operations)}
+	return []string{s.sync(), fmt.Sprint(s.Term), slots, memory, volume, fmt.Sprint(s.Data.Keys), fmt.Sprint(s.Clients.Connected), proxied, fmt.Sprint(s.Clients.Operations)}
 }
 
 // sync describes how far a replica is behind. The lag has a resolution of one second.

@@ -3,11 +3,16 @@
 package server
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/stretchr/testify/require"
 
 	"github.com/helm-valkey/helm-valkey/plugin/status"
 	"github.com/helm-valkey/helm-valkey/tests/server/release"
@@ -24,6 +29,63 @@ func TestStatus(t *testing.T) {
 	expectProblems(t, r, old.Name+" was master, and refuses writes: most pods do not answer: they may elect another master")
 	r.Heal()
 	expectProblems(t, r)
+	expectChange(t, r, "failover", old, "most pods did not answer it")
+
+	old = r.WaitSettled()
+	old.KillServer()
+	expectChange(t, r, "failover", old, "its server crashed")
+	old = r.WaitSettled()
+	old.BeginTerminate()
+	old.WaitExit()
+	old.Remove()
+	old.Create()
+	expectChange(t, r, "handover", old, "")
+
+	// The pod with the volume remembers.
+	r.WaitSettled()
+	r.Master.Replace()
+	r.Master.WaitReady()
+	_, answer, err := r.Master.Get("/status")
+	require.NoError(t, err)
+	require.Contains(t, string(answer), "most pods did not answer it")
+}
+
+// expectChange waits until the history has a change of the master.
+func expectChange(t *testing.T, r *release.Release, kind string, from *release.Pod, reason string) {
+	t.Helper()
+	want := regexp.MustCompile(fmt.Sprintf(`%s +%s +hv-\S+ +\d+\.\ds +%s`, kind, from.Name, reason))
+	release.Eventually(t, release.Patience, want.String(), func() error {
+		found, err := judge(r)
+		var table strings.Builder
+		if err = cmp.Or(err, status.WriteHistory(&table, found.History)); err == nil && !want.MatchString(table.String()) {
+			err = errors.New(table.String())
+		}
+		if err == nil {
+			t.Log(table.String())
+		}
+		return err
+	})
+}
+
+func judge(r *release.Release) (status.Release, error) {
+	found := status.Release{Name: "hv"}
+	for _, p := range slices.Concat(r.Pods(), r.Sentinels) {
+		_, answer, err := p.Get("/status")
+		if err != nil {
+			return found, err
+		}
+		group := "hv"
+		if r.Options.Shards > 0 {
+			group = p.Name[:strings.LastIndex(p.Name, "-")]
+		}
+		pod := &status.Pod{Name: p.Name, Component: p.Role, Group: group}
+		if pod.Hear(answer); pod.Server != nil {
+			pod.Server.Data.Usage = nil // the disk of this machine may be almost full
+		}
+		found.Pods = append(found.Pods, pod)
+	}
+	found.Judge(time.Now())
+	return found, nil
 }
 
 // Nothing is wrong with a server alone, without a write endpoint, and with shards.
@@ -39,21 +101,10 @@ func TestStatusOfOtherReleases(t *testing.T) {
 func expectProblems(t *testing.T, r *release.Release, want ...string) {
 	t.Helper()
 	release.Eventually(t, release.Patience, fmt.Sprintf("problems %q", want), func() error {
-		found := status.Release{Name: "hv"}
-		for _, p := range slices.Concat(r.Pods(), r.Sentinels) {
-			_, answer, err := p.Get("/status")
-			if err != nil {
-				return err
-			}
-			group := "hv"
-			if r.Options.Shards > 0 {
-				group = p.Name[:strings.LastIndex(p.Name, "-")]
-			}
-			pod := &status.Pod{Name: p.Name, Component: p.Role, Group: group}
-			pod.Hear(answer)
-			found.Pods = append(found.Pods, pod)
+		found, err := judge(r)
+		if err != nil {
+			return err
 		}
-		found.Judge(time.Now())
 		var got []string
 		for _, p := range found.Problems {
 			got = append(got, p.Where+" "+p.What)

@@ -121,5 +121,5 @@ func (r *Release) WaitFollowing() {
 // Promote runs `helm valkey promote`, and returns its output.
 func (r *Release) Promote(args ...string) (string, error) {
 	r.TB.Helper()
-	return r.tryPlugin(append([]string{"promote", r.Name}, args...)...)
+	return r.Plugin(append([]string{"promote", r.Name}, args...)...)
 }

@@ -77,8 +77,15 @@ func (r *Release) TryKubectl(input []byte, args ...string) (string, error) {
 	return string(output), err
 }
 
-// tryPlugin runs a command of the plugin with kubectl in PATH.
-func (r *Release) tryPlugin(args ...string) (string, error) {
+// TryHelm runs Helm with these arguments, and no namespace but theirs.
+func (r *Release) TryHelm(args ...string) (string, error) {
+	r.TB.Helper()
+	output, err := HelmCommand(r.TB, r.Helm, append(args, "--kubeconfig", kubeconfig)...).CombinedOutput()
+	return string(output), err
+}
+
+// Plugin runs a command of the plugin with kubectl in PATH.
+func (r *Release) Plugin(args ...string) (string, error) {
 	r.TB.Helper()
 	return shell.RunCommandAndGetOutputE(r.TB, shell.Command{
 		Command: helmPath(r.TB, r.Helm),
@@ -96,7 +103,7 @@ func (r *Release) WaitWell() {
 	r.TB.Helper()
 	Eventually(r.TB, "a status without a problem", func() error {
 		// On a busy machine, a command in a pod may take many seconds to start.
-		said, err := r.tryPlugin("status", r.Name, "--timeout", "30s")
+		said, err := r.Plugin("status", r.Name, "--timeout", "30s")
 		if err == nil && !strings.Contains(said, "all is well") {
 			err = errors.New("it doesn't say that all is well")
 		}
@@ -110,14 +117,14 @@ func (r *Release) WaitWell() {
 // Resize enlarges the volumes of the release with the plugin.
 func (r *Release) Resize(size string) {
 	r.TB.Helper()
-	said, err := r.tryPlugin("resize", r.Name, size)
+	said, err := r.Plugin("resize", r.Name, size)
 	require.NoError(r.TB, err, said)
 }
 
 // CheckShards runs `helm valkey check-shards`, which has to succeed, and returns its output.
 func (r *Release) CheckShards() string {
 	r.TB.Helper()
-	said, err := r.tryPlugin("check-shards", r.Name, "--watch", "1s")
+	said, err := r.Plugin("check-shards", r.Name, "--watch", "1s")
 	require.NoError(r.TB, err, said)
 	return said
 }
@@ -125,5 +132,5 @@ func (r *Release) CheckShards() string {
 // Backup runs `helm valkey backup`, and returns its output.
 func (r *Release) Backup() (string, error) {
 	r.TB.Helper()
-	return r.tryPlugin("backup", r.Name)
+	return r.Plugin("backup", r.Name)
 }

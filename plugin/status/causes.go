@@ -1,0 +1,122 @@
+package status
+
+import (
+	"cmp"
+	"encoding/json"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/helm-valkey/helm-valkey/plugin/manifest"
+	"github.com/helm-valkey/helm-valkey/plugin/ours"
+)
+
+// ReadEvents finds out why a pod doesn't start, from the last warnings about it, its claims and its StatefulSet.
+func (p *Pod) ReadEvents(events []manifest.Object) {
+	var own, claim manifest.Object
+	newer := func(e, than manifest.Object) bool { return eventTime(e) >= eventTime(than) }
+	for _, e := range events {
+		switch kind, name := e.Text("involvedObject", "kind"), e.Text("involvedObject", "name"); {
+		case kind == "PersistentVolumeClaim" && slices.Contains(p.claims, name) && newer(e, claim):
+			claim = e
+		case e.Text("involvedObject", "uid") == p.uid && newer(e, own):
+			own = e
+		}
+	}
+	switch {
+	case strings.Contains(p.Message, "unbound") || strings.Contains(p.Message, "VolumeBinding"):
+		p.Message = cmp.Or(claim.Text("message"), p.Message)
+	case p.Message == "":
+		p.Message = own.Text("message")
+	}
+}
+
+// eventTime returns when an event last happened, in a form that can be compared.
+func eventTime(e manifest.Object) string {
+	return cmp.Or(e.Text("series", "lastObservedTime"), e.Text("lastTimestamp"), e.Text("eventTime"))
+}
+
+// Crashes reports whether the log of the pod's last container says why it doesn't run.
+func (p *Pod) Crashes() bool { return p.Down == "CrashLoopBackOff" || p.Down == "Error" }
+
+// ReadLog finds out why a container has ended: the last error of the entrypoint, or the last words of a server that has died.
+func (p *Pod) ReadLog(log []byte) {
+	var lastError, lineBefore, lastLine string
+	for line := range strings.Lines(string(log)) {
+		var record struct{ Level, Msg, Error string }
+		switch err := json.Unmarshal([]byte(line), &record); {
+		case strings.TrimSpace(line) == "":
+		case err != nil:
+			lineBefore, lastLine = lastLine, line
+		case strings.HasPrefix(record.Msg, "the server died"):
+			lastError = lineBefore + lastLine
+		case record.Level == "ERROR":
+			lastError = strings.TrimSuffix(record.Msg+": "+record.Error, ": ")
+		}
+	}
+	if said := cmp.Or(lastError, lastLine); said != "" {
+		p.Message = strings.Join(strings.Fields(said), " ")
+	}
+}
+
+// causes are messages of Kubernetes about pods that don't run. In what and fix, $1 is the first group of the pattern.
+var causes = []struct {
+	pattern   *regexp.Regexp
+	what, fix string
+}{
+	{regexp.MustCompile(`secret "([^"]+)" not found`), "the Secret $1 does not exist", "create it, or correct its name in the values. These exist: kubectl get secrets"},
+	{regexp.MustCompile(`configmap "([^"]+)" not found`), "the ConfigMap $1 does not exist", "create it, or correct its name in the values. These exist: kubectl get configmaps"},
+	{regexp.MustCompile(`non-existent secret key: (\S+)`), "a Secret lacks the key $1", "add the key, or correct its name in the values. These exist: kubectl describe secrets"},
+	{regexp.MustCompile(`storageclass\S* "([^"]+)" not found`), "the StorageClass $1 does not exist", "create it. Or uninstall the release, delete its pending claims, and install it with one of these: kubectl get storageclasses"},
+	{regexp.MustCompile(`(?:exceeded|failed) quota: (.*)`), "the namespace's quota forbids it: $1", "raise the quota, or change resources in the values: kubectl describe resourcequotas"},
+}
+
+func (r *Release) down(p *Pod) {
+	for _, c := range causes {
+		if match := c.pattern.FindStringSubmatch(p.Message); match != nil {
+			r.add(p.Name, missing, c.fix, "can't start: %s", strings.ReplaceAll(c.what, "$1", match[1]))
+			return
+		}
+	}
+	runbook, fix := missing, "kubectl describe pod POD"
+	switch p.Down {
+	case "ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName", "CreateContainerConfigError", "CreateContainerError":
+		runbook, fix = upgradeHangs, "correct the values and upgrade again. They are: helm get values RELEASE"
+		if p.upgrading {
+			fix = "correct the values and upgrade again, or go back: helm rollback RELEASE"
+		}
+	case "CrashLoopBackOff", "Error", "RunContainerError", "Failed", "Unknown":
+		runbook, fix = crashes, "kubectl logs POD --tail=50"
+	case "Missing":
+		fix = "kubectl describe statefulset " + p.Name[:strings.LastIndexByte(p.Name, '-')]
+	}
+	r.add(p.Name, runbook, fix, "doesn't run: %s", strings.TrimSuffix(p.Down+": "+p.Message, ": "))
+}
+
+// Backup is a backup that has failed.
+type Backup struct {
+	Pod     string `json:"pod"`
+	Message string `json:"message"`
+}
+
+// failedBackups returns the last backup of each copy of the chart, if it has failed.
+func failedBackups(objects []manifest.Object) (failed []Backup) {
+	ended := slices.DeleteFunc(slices.Clone(objects), func(o manifest.Object) bool {
+		phase := o.Text("status", "phase")
+		return o.Kind() != "Pod" || o.Label(ours.ComponentLabel) != "backup" || phase != "Failed" && phase != "Succeeded"
+	})
+	created := func(o manifest.Object) string { return o.Text("metadata", "creationTimestamp") }
+	slices.SortStableFunc(ended, func(a, b manifest.Object) int { return cmp.Compare(created(b), created(a)) })
+	seen := map[string]bool{}
+	for _, o := range ended {
+		if fullname := o.Label(ours.FullnameLabel); !seen[fullname] && o.Text("status", "phase") == "Failed" {
+			container, _ := o.Item("backup", "status", "containerStatuses")
+			end := container.Part("state", "terminated")
+			p := Pod{Message: cmp.Or(end.Text("reason"), o.Text("status", "reason"))}
+			p.ReadLog([]byte(end.Text("message")))
+			failed = append(failed, Backup{o.Name(), p.Message})
+		}
+		seen[o.Label(ours.FullnameLabel)] = true
+	}
+	return failed
+}
