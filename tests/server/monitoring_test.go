@@ -76,6 +76,11 @@ var symptoms = map[string][]string{
 	"ValkeyDown":                      {"valkey_up 1x70 0x70"},
 	"ValkeyGone":                      {"valkey_up 1x70 _x70"},
 	"ValkeyDiskFailing":               {"valkey_aof_last_write_ok 1x70 0x70"},
+	"ValkeyVolumeAlmostFull":          {"valkey_volume_used_bytes 70x70 85x70", "valkey_volume_size_bytes 100x140"},
+	"ValkeyFailoversRepeat":           {"valkey_failovers_total 0x30 2x40 5x70"},
+	"ValkeyFullSyncsFail":             {"valkey_failed_full_syncs_total 0x50 1x20 2+1x70"},
+	"ValkeyClientsNearLimit":          {"valkey_connected_clients 80x70 95x70", "valkey_max_clients 100x140"},
+	"ValkeyBackupFailed":              {"valkey_backup_last_attempt_timestamp_seconds 1x5 2x140", "valkey_backup_last_success_timestamp_seconds 1x145"},
 	"ValkeyWritesUnconfirmed":         {"valkey_endpoint_unconfirmed_writes_total 0x70 1+1x70"},
 	"ValkeyReplicasMissing":           {"valkey_underreplicated 0x70 1x70"},
 	"ValkeyRestarted":                 {"valkey_restarts_total 0x70 1x70"},
@@ -107,12 +112,16 @@ func TestAlerts(t *testing.T) {
 			series = append(series, map[string]string{"series": name + "{" + pod + "}", "values": values})
 		}
 		labels := map[string]string{"severity": rule.Labels["severity"], "namespace": "test"}
-		if rule.Alert != "ValkeyGone" && rule.Alert != "ValkeyBackupTooOld" {
+		if rule.Alert != "ValkeyGone" && !strings.Contains(rule.Expr.String(), "by (namespace)") {
 			labels["pod"] = "hv-master-0"
+		}
+		firesAt := "90m"
+		if rule.Alert == "ValkeyBackupFailed" {
+			firesAt = "130m" // until then, it may still run
 		}
 		tests = append(tests, map[string]any{"interval": "1m", "input_series": series, "alert_rule_test": []any{
 			map[string]any{"eval_time": "65m", "alertname": rule.Alert},
-			map[string]any{"eval_time": "90m", "alertname": rule.Alert, "exp_alerts": []any{map[string]any{"exp_labels": labels}}},
+			map[string]any{"eval_time": firesAt, "alertname": rule.Alert, "exp_alerts": []any{map[string]any{"exp_labels": labels}}},
 		}})
 	}
 	require.Len(t, rules, len(symptoms))

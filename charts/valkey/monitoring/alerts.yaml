@@ -11,11 +11,12 @@ groups:
             summary: "{{ $labels.pod }} has no master to send writes to"
             runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#there-is-no-master
         - alert: ValkeyWritesTimedOut
+          # If that lasts, ValkeyNoMaster pages.
           expr: increase(valkey_endpoint_hold_timeouts_total[5m]) > 0
-          labels: {severity: critical}
+          labels: {severity: warning}
           annotations:
             summary: "Commands failed at {{ $labels.pod }} because no master was there in time"
-            runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#there-is-no-master
+            runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#the-master-has-changed
         - alert: ValkeyFenced
           expr: valkey_fenced == 1
           for: 1m
@@ -44,6 +45,32 @@ groups:
           annotations:
             summary: "{{ $labels.pod }} can't write its data to disk"
             runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#the-disk-fails-or-is-full
+        - alert: ValkeyVolumeAlmostFull
+          expr: valkey_volume_used_bytes / valkey_volume_size_bytes > 0.8
+          for: 10m
+          labels: {severity: warning}
+          annotations:
+            summary: "The volume of {{ $labels.pod }} is {{ $value | humanizePercentage }} full"
+            runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#the-disk-fails-or-is-full
+        - alert: ValkeyFailoversRepeat
+          expr: sum by (namespace) (increase(valkey_failovers_total[1h])) > 2.5
+          labels: {severity: warning}
+          annotations:
+            summary: "$release has had three failovers or more in an hour"
+            runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#the-master-has-changed
+        - alert: ValkeyFullSyncsFail
+          expr: increase(valkey_failed_full_syncs_total[30m]) > 2.5
+          labels: {severity: warning}
+          annotations:
+            summary: "{{ $labels.pod }} fails again and again to copy the data of its master"
+            runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#replicas-are-missing
+        - alert: ValkeyClientsNearLimit
+          expr: valkey_connected_clients / valkey_max_clients > 0.9
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: "The server in {{ $labels.pod }} has {{ $value | humanizePercentage }} of its connections"
+            runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#connections-are-refused
         - alert: ValkeyWritesUnconfirmed
           expr: increase(valkey_endpoint_unconfirmed_writes_total[5m]) > 0
           labels: {severity: warning}
@@ -124,4 +151,11 @@ groups:
           labels: {severity: warning}
           annotations:
             summary: "The last good backup of $release is more than $backupHours hours old"
-            runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#the-last-backup-is-old
+            runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#a-backup-fails-or-is-late
+        - alert: ValkeyBackupFailed
+          expr: max by (namespace) (valkey_backup_last_attempt_timestamp_seconds) > max by (namespace) (valkey_backup_last_success_timestamp_seconds)
+          for: 2h
+          labels: {severity: warning}
+          annotations:
+            summary: "The last backup of $release has failed, or has run for two hours"
+            runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#a-backup-fails-or-is-late

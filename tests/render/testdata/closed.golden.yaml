@@ -1418,12 +1418,12 @@ spec:
         -
           alert: ValkeyWritesTimedOut
           annotations:
-            runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#there-is-no-master
+            runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#the-master-has-changed
             summary: Commands failed at {{ $labels.pod }} because no master was there in time
           expr: increase(valkey_endpoint_hold_timeouts_total{namespace='space',pod=~'rel-valkey-(master|replica|sentinel|shard-[0-9]+)-[0-9]+'}[5m])
             > 0
           labels:
-            severity: critical
+            severity: warning
         -
           alert: ValkeyFenced
           annotations:
@@ -1465,6 +1465,47 @@ spec:
           for: 1m
           labels:
             severity: critical
+        -
+          alert: ValkeyVolumeAlmostFull
+          annotations:
+            runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#the-disk-fails-or-is-full
+            summary: The volume of {{ $labels.pod }} is {{ $value | humanizePercentage }} full
+          expr: valkey_volume_used_bytes{namespace='space',pod=~'rel-valkey-(master|replica|sentinel|shard-[0-9]+)-[0-9]+'}
+            / valkey_volume_size_bytes{namespace='space',pod=~'rel-valkey-(master|replica|sentinel|shard-[0-9]+)-[0-9]+'}
+            > 0.8
+          for: 10m
+          labels:
+            severity: warning
+        -
+          alert: ValkeyFailoversRepeat
+          annotations:
+            runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#the-master-has-changed
+            summary: space/rel-valkey has had three failovers or more in an hour
+          expr: sum by (namespace) (increase(valkey_failovers_total{namespace='space',pod=~'rel-valkey-(master|replica|sentinel|shard-[0-9]+)-[0-9]+'}[1h]))
+            > 2.5
+          labels:
+            severity: warning
+        -
+          alert: ValkeyFullSyncsFail
+          annotations:
+            runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#replicas-are-missing
+            summary: '{{ $labels.pod }} fails again and again to copy the data of its master'
+          expr: increase(valkey_failed_full_syncs_total{namespace='space',pod=~'rel-valkey-(master|replica|sentinel|shard-[0-9]+)-[0-9]+'}[30m])
+            > 2.5
+          labels:
+            severity: warning
+        -
+          alert: ValkeyClientsNearLimit
+          annotations:
+            runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#connections-are-refused
+            summary: The server in {{ $labels.pod }} has {{ $value | humanizePercentage }} of
+              its connections
+          expr: valkey_connected_clients{namespace='space',pod=~'rel-valkey-(master|replica|sentinel|shard-[0-9]+)-[0-9]+'}
+            / valkey_max_clients{namespace='space',pod=~'rel-valkey-(master|replica|sentinel|shard-[0-9]+)-[0-9]+'}
+            > 0.9
+          for: 5m
+          labels:
+            severity: warning
         -
           alert: ValkeyWritesUnconfirmed
           annotations:
