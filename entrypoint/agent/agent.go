@@ -93,7 +93,18 @@ func (a *Agent) Run(stopping context.Context) int {
 	}
 	if !a.witness() {
 		go func() { a.report(controller.Gone{Code: a.server.Run()}) }()
-		go a.watchVolume(ctx)
+		saved := make(chan struct{})
+		go func() {
+			defer close(saved)
+			a.watchVolume(ctx)
+		}()
+		defer func() {
+			cancel()
+			select {
+			case <-saved:
+			case <-time.After(lastSaveFor):
+			}
+		}()
 	}
 	if a.endpoint != nil {
 		go a.syncShared(ctx)

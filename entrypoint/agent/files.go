@@ -23,11 +23,16 @@ const (
 	restoreFile = "entrypoint-restore.json"
 )
 
-const filesEvery = 2 * time.Second
+const (
+	filesEvery  = 2 * time.Second
+	lastSaveFor = 200 * time.Millisecond // how long the exit waits for the history
+)
 
-// watchVolume measures the volume, and saves the history when it has changed. Both may wait for the disk.
+// watchVolume measures the volume, and saves the history when it has changed. Both may wait for the disk. It does
+// so once more after ctx is done.
 func (a *Agent) watchVolume(ctx context.Context) {
-	for saved := a.snapshot().History; ctx.Err() == nil; _ = clock.Sleep(ctx, filesEvery) {
+	for saved, last := a.snapshot().History, false; !last; _ = clock.Sleep(ctx, filesEvery) {
+		last = ctx.Err() != nil
 		if usage, err := data.UsageOf(a.settings.Data.Dir); err == nil && a.settings.Data.Volume {
 			a.volume.Store(&usage)
 		}

@@ -28,7 +28,7 @@ func New(s settings.Settings, binary string, release engine.Release, children *p
 		directory: peer.Directory{Self: s.PodName, Address: s.PodIP, PeersFile: s.Peers.File, Witnesses: s.Sentinel.File, Shard: s.Shard, MayGrow: s.MayGrow(), Services: s.Peers.Services, Previous: s.Peers.PreviousServices, HostsFile: s.Peers.HostsFile},
 	}
 	a.discovery = peer.NewDiscovery(a.directory, log, func(found peer.Survey) { a.report(found) })
-	start := controller.Start{ID: rand.Uint64() | 1, Epoch: time.Now().Unix() - int64(clock.Now()/time.Second)}
+	start := controller.Start{ID: rand.Uint64() | 1, Epoch: time.Now().Add(-clock.Now()).Unix()}
 	start.MemoryLimit = server.MemoryLimit(server.ControlGroup)
 	start.Growth, _, _ = peer.ReadGrowth(s.Peers.File) // the first lookup reports an error
 	if err := loadCreated(s.Server.RunDir, &start.Created); err != nil {

@@ -17,7 +17,7 @@ type Change struct {
 	To      string        `json:"to"`
 	Planned bool          `json:"planned,omitempty"` // a handover, not a failover
 	Reason  string        `json:"reason,omitempty"`  // only the pod in From knows it
-	Gap     time.Duration `json:"gap"`               // from the last sign of the old master to the election
+	Gap     time.Duration `json:"gap"`               // from when the old master last seemed to work to the election
 }
 
 // maxChanges is how many changes a pod keeps.
@@ -48,14 +48,16 @@ func (c *Controller) recordHistory(killed bool) {
 	if s.Promised.Number != h.term && h.master != "" {
 		change := Change{h.epoch + int64(c.now/time.Second), s.Promised.Number, h.master, s.Leader, h.planned, h.reason, c.now - h.seen}
 		h.changes = append(slices.Clone(h.changes[max(0, len(h.changes)+1-maxChanges):]), change)
-		if !h.planned && s.Leader == c.Settings.PodName {
+		if !h.planned && s.Leader == c.Settings.PodName && s.Leader != h.master {
 			c.counters.Failovers++
 		}
 	}
 	h.master, h.term, h.planned = s.Leader, s.Promised.Number, s.Successor != "" || s.State == mastership.StateHandover
-	if e := c.registry.pods[s.Leader]; e != nil && s.Leader != c.Settings.PodName {
+	switch e := c.registry.pods[s.Leader]; {
+	case s.Hung:
+	case e != nil && s.Leader != c.Settings.PodName:
 		h.seen, h.reason = e.lastHeard, ""
-	} else if s.State == mastership.StateMaster && !killed {
+	case s.State == mastership.StateMaster && !killed:
 		h.seen, h.reason = c.now, ""
 	}
 }

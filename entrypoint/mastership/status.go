@@ -43,6 +43,7 @@ type Status struct {
 	Loss      Loss     `json:"loss,omitzero"`    // as in Record
 	Restores  bool     `json:"-"`                // the elected master does not hold the backup yet
 	Successor string   `json:"-"`                // the pod that takes over in a handover
+	Hung      bool     `json:"-"`                // the master's server hangs
 }
 
 // The states of a pod.
@@ -63,6 +64,7 @@ func (m *Machine) Status() Status {
 	s := Status{
 		Promised: m.record.Promised, Members: m.record.Members.Pods,
 		Source: m.record.Members.Source, Copies: m.followsExternal(), Loss: m.record.Loss, Successor: m.successor,
+		Hung: m.following.heartbeat.Lease.Hung || m.role == master && m.hungSince > 0,
 	}
 	if s.Restores = m.restoring(); !s.Restores {
 		s.Leader = m.leader

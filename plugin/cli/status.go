@@ -189,8 +189,8 @@ func findCauses(ctx context.Context, kubectl driver.Kubectl, r *status.Release, 
 	var all sync.WaitGroup
 	for _, p := range r.Pods {
 		all.Go(func() {
-			if p.Crashes() {
-				log, _ := kubectl.Logs(ctx, driver.Container{Namespace: r.Namespace, Pod: p.Name, Name: ours.ServerContainer})
+			if container := p.Crashed(); container != "" {
+				log, _ := kubectl.Logs(ctx, driver.Container{Namespace: r.Namespace, Pod: p.Name, Name: container})
 				p.ReadLog(log)
 			} else if p.Down != "" {
 				p.ReadEvents(events())

@@ -36,8 +36,13 @@ func eventTime(e manifest.Object) string {
 	return cmp.Or(e.Text("series", "lastObservedTime"), e.Text("lastTimestamp"), e.Text("eventTime"))
 }
 
-// Crashes reports whether the log of the pod's last container says why it doesn't run.
-func (p *Pod) Crashes() bool { return p.Down == "CrashLoopBackOff" || p.Down == "Error" }
+// Crashed returns the container whose log says why the pod doesn't run, or "".
+func (p *Pod) Crashed() string {
+	if p.Down != "CrashLoopBackOff" && p.Down != "Error" {
+		return ""
+	}
+	return cmp.Or(p.container, ours.ServerContainer)
+}
 
 // ReadLog finds out why a container has ended: the last error of the entrypoint, or the last words of a server that has died.
 func (p *Pod) ReadLog(log []byte) {
@@ -86,7 +91,7 @@ func (r *Release) down(p *Pod) {
 			fix = "correct the values and upgrade again, or go back: helm rollback RELEASE"
 		}
 	case "CrashLoopBackOff", "Error", "RunContainerError", "Failed", "Unknown":
-		runbook, fix = crashes, "kubectl logs POD --tail=50"
+		runbook, fix = crashes, "kubectl logs POD --tail=50 -c "+cmp.Or(p.container, ours.ServerContainer)
 	case "Missing":
 		fix = "kubectl describe statefulset " + p.Name[:strings.LastIndexByte(p.Name, '-')]
 	}

@@ -21,7 +21,7 @@ type Change struct {
 }
 
 // mergeHistory joins what the pods remember, the oldest change first. A pod that was cut off learns of a change late, and may
-// have missed others. So the earliest report counts. Only the old master knows the reason.
+// have missed others. So the report of the new master counts, or else the earliest. Only the old master knows the reason.
 func (r *Release) mergeHistory() {
 	type election struct {
 		winner string
@@ -32,14 +32,15 @@ func (r *Release) mergeHistory() {
 		pod string
 	}
 	merged, reasons := map[election]Change{}, map[lostBy]string{}
+	fromWinner := map[election]bool{}
 	for _, p := range r.Pods {
 		if p.Server == nil {
 			continue
 		}
 		for _, c := range p.Server.History {
 			e := election{c.To, c.Term}
-			if known, ok := merged[e]; !ok || c.Time < known.Time || c.Time == known.Time && c.To == p.Name {
-				merged[e] = c
+			if known, ok := merged[e]; !ok || c.To == p.Name || !fromWinner[e] && c.Time < known.Time {
+				merged[e], fromWinner[e] = c, c.To == p.Name
 			}
 			if c.Reason != "" {
 				reasons[lostBy{e, c.From}] = c.Reason
@@ -63,7 +64,9 @@ func WriteHistory(w io.Writer, changes []Change) error {
 	fmt.Fprintln(table, "TIME (UTC)\tCHANGE\tFROM\tTO\tGAP\tREASON")
 	for _, c := range changes {
 		kind, reason := "failover", cmp.Or(c.Reason, "it stopped answering")
-		if c.Planned {
+		if c.From == c.To {
+			kind, reason = "re-elected", c.Reason
+		} else if c.Planned {
 			kind, reason = "handover", cmp.Or(c.Reason, "planned")
 		}
 		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%.1fs\t%s\n", time.Unix(c.Time, 0).UTC().Format(time.DateTime), kind, c.From, c.To, c.Gap.Seconds(), reason)

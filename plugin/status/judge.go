@@ -50,7 +50,9 @@ const (
 	almostFull = 0.9
 	// volumeFull is the same for volumes: a server needs room to write its files anew.
 	volumeFull = 0.8
-	expireSoon = 7 * 24 * time.Hour
+	// sharedDiskFull is for volumes that are much larger than their claims, such as folders on a node.
+	sharedDiskFull = 0.95
+	expireSoon     = 7 * 24 * time.Hour
 	// lossFor is how long lost writes are reported.
 	lossFor = 24 * time.Hour
 )
@@ -75,6 +77,9 @@ func (r *Release) Judge(now time.Time) {
 	for _, p := range r.Pods {
 		r.pod(p, masters[p.Group], now)
 	}
+	if len(r.Pods) == 0 {
+		return // it hibernates
+	}
 	for _, b := range r.FailedBackups {
 		r.add(b.Pod, backupFails, "correct the values or the Secret, and try it: helm valkey backup RELEASE", "could not make a backup: %s", b.Message)
 	}
@@ -90,13 +95,13 @@ func (r *Release) container(p *Pod) {
 	}
 }
 
-// apiTooSlow reports a problem if several pods run, and none has answered in time. They are hardly all cut off.
+// apiTooSlow reports a problem if several pods are ready, and none has answered in time. They are hardly all cut off.
 func (r *Release) apiTooSlow() bool {
 	running := slices.DeleteFunc(slices.Clone(r.Pods), func(p *Pod) bool { return p.Down != "" })
-	if len(running) < 2 || slices.ContainsFunc(running, func(p *Pod) bool { return !p.Late }) {
+	if len(running) < 2 || slices.ContainsFunc(running, func(p *Pod) bool { return !p.Late || !p.ready }) {
 		return false
 	}
-	r.add(r.Name, somethingWrong, "helm valkey status RELEASE --timeout 1m", "can't be checked: kubectl exec takes too long in all pods, so the API server may be slow")
+	r.add(r.Name, somethingWrong, "helm valkey status RELEASE --timeout 1m", "can't be checked: kubectl exec takes too long in all pods, so the API server or their node may be slow")
 	return true
 }
 
@@ -256,9 +261,14 @@ func (r *Release) limits(p *Pod) {
 	if full(s.Clients.Proxied, s.Clients.MaxProxied) {
 		r.add(p.Name, refused, leaks+"proxy.maxConnections", "has %d of %d connections at its write endpoint", s.Clients.Proxied, s.Clients.MaxProxied)
 	}
-	if u := s.Data.Usage; u != nil && float64(u.Used) > volumeFull*float64(u.Size) {
-		twice := fmt.Sprintf("helm valkey resize RELEASE %dGi", 2*((u.Size-1)>>30+1))
-		r.add(p.Name, diskFails, twice, "uses %s of its volume's %s, and refuses writes when that is full", size(u.Used), size(u.Size))
+	if u := s.Data.Usage; u != nil {
+		limit, fix := volumeFull, fmt.Sprintf("helm valkey resize RELEASE %dGi", 2*((u.Size-1)>>30+1))
+		if p.claimed > 0 && u.Size > 2*p.claimed {
+			limit, fix = sharedDiskFull, "free space on that disk: the volume shares it with others"
+		}
+		if float64(u.Used) > limit*float64(u.Size) {
+			r.add(p.Name, diskFails, fix, "uses %s of its volume's %s, and refuses writes when that is full", size(u.Used), size(u.Size))
+		}
 	}
 	if s.Data.DiskFails {
 		r.add(p.Name, diskFails, "kubectl logs POD --tail=50", "can't write its data to disk")

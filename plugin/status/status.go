@@ -10,6 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/resource"
+
 	"github.com/helm-valkey/helm-valkey/plugin/manifest"
 	"github.com/helm-valkey/helm-valkey/plugin/ours"
 )
@@ -46,7 +48,10 @@ type Pod struct {
 
 	uid       string // of the pod; of its StatefulSet if it is missing
 	claims    []string
-	upgrading bool // its StatefulSet has pods of an earlier revision
+	container string // that doesn't run
+	ready     bool
+	claimed   int64 // the size of its data volume, as requested
+	upgrading bool  // its StatefulSet has pods of an earlier revision
 }
 
 // Server is the status that a pod with data reports. agent.Status documents the fields.
@@ -185,6 +190,9 @@ func Pods(objects []manifest.Object, now time.Time) []*Pod {
 				p.Group = p.Fullname // the release grows into shards
 			}
 			p.upgrading = set.Text("status", "currentRevision") != set.Text("status", "updateRevision")
+			claim, _ := ours.Claim(set, ours.DataVolume)
+			size, _ := resource.ParseQuantity(claim.Text("spec", "resources", "requests", "storage"))
+			p.claimed = size.Value()
 			if o, ok := found[p.Name]; ok {
 				p.describe(o, now)
 			} else {
@@ -215,6 +223,8 @@ func (p *Pod) describe(o manifest.Object, now time.Time) {
 		began := deadline.Add(-time.Duration(o.Number(0, "metadata", "deletionGracePeriodSeconds")) * time.Second)
 		p.Stopping = age(now.Sub(began))
 	}
+	ready, _ := condition(o, "Ready")
+	p.ready = ready.Text("status") == "True"
 	server, _ := o.Item(ours.ServerContainer, "status", "containerStatuses")
 	last := server.Part("lastState", "terminated")
 	if ended, err := time.Parse(time.RFC3339, last.Text("finishedAt")); err == nil && last.Text("reason") == "OOMKilled" && now.Sub(ended) < recent {
@@ -230,7 +240,7 @@ func (p *Pod) describe(o manifest.Object, now time.Time) {
 	for _, container := range append(o.Parts("status", "initContainerStatuses"), o.Parts("status", "containerStatuses")...) {
 		waiting := container.Part("state", "waiting")
 		if reason := waiting.Text("reason"); reason != "" && reason != "PodInitializing" {
-			p.Down, p.Message = reason, waiting.Text("message")
+			p.Down, p.Message, p.container = reason, waiting.Text("message"), container.Text("name")
 		}
 	}
 	if _, ended := server.Value("state", "terminated"); ended && p.Down == "Running" {

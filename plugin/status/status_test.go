@@ -90,9 +90,17 @@ func TestJudge(t *testing.T) {
 		}, []string{"hv-master-0 doesn't answer: Forbidden #a-pod-is-cut-off"}},
 		{"the API server is slow", func(p []*Pod) {
 			for _, p := range p {
+				p.Server, p.Sentinel, p.Silent, p.Late, p.ready = nil, nil, "timeout of 5s", true, true
+			}
+		}, []string{"hv can't be checked: kubectl exec takes too long in all pods, so the API server or their node may be slow #something-is-wrong"}},
+		{"their node is lost", func(p []*Pod) {
+			for _, p := range p {
 				p.Server, p.Sentinel, p.Silent, p.Late = nil, nil, "timeout of 5s", true
 			}
-		}, []string{"hv can't be checked: kubectl exec takes too long in all pods, so the API server may be slow #something-is-wrong"}},
+		}, []string{"hv-master-0 doesn't answer: timeout of 5s #a-pod-is-cut-off"}},
+		{"a volume is a folder on a large disk", func(p []*Pod) {
+			p[master].Server.Data.Usage, p[master].claimed = &Usage{Used: 900 << 30, Size: 1000 << 30}, 8<<30
+		}, nil},
 		{"a Secret is missing", func(p []*Pod) {
 			for _, p := range p {
 				p.Server, p.Sentinel, p.Down, p.Message = nil, nil, "Pending", `MountVolume.SetUp failed for volume "secrets" : secret "mine" not found`
@@ -174,7 +182,7 @@ func TestFixesCanBeCopied(t *testing.T) {
 	r.Pods[1].Server, r.Pods[1].Down = nil, "CrashLoopBackOff"
 	r.Pods[2].Server, r.Pods[2].Down, r.Pods[2].upgrading = nil, "ErrImagePull", true
 	r.Judge(now)
-	require.Equal(t, "kubectl -n shop logs hv-replica-0 --tail=50", r.Problems[0].Fix)
+	require.Equal(t, "kubectl -n shop logs hv-replica-0 --tail=50 -c valkey", r.Problems[0].Fix)
 	require.Equal(t, "correct the values and upgrade again, or go back: helm -n shop rollback hv", r.Problems[1].Fix)
 }
 
@@ -238,9 +246,9 @@ func TestPods(t *testing.T) {
 		{"it fits nowhere", `"status":{"phase":"Pending","conditions":[{"type":"PodScheduled","status":"False","reason":"Unschedulable","message":"0/3 nodes are available"}]}`,
 			Pod{Down: "Pending", Message: "0/3 nodes are available"}},
 		{"it crashes", `"status":{"phase":"Running","containerStatuses":[{"name":"valkey","state":{"waiting":{"reason":"CrashLoopBackOff","message":"back-off 5m0s"}}}]}`,
-			Pod{Down: "CrashLoopBackOff", Message: "back-off 5m0s"}},
+			Pod{Down: "CrashLoopBackOff", Message: "back-off 5m0s", container: "valkey"}},
 		{"its first image is missing", `"status":{"phase":"Pending","initContainerStatuses":[{"name":"entrypoint","state":{"waiting":{"reason":"ErrImagePull","message":"not found"}}}],"containerStatuses":[{"name":"valkey","state":{"waiting":{"reason":"PodInitializing"}}}]}`,
-			Pod{Down: "ErrImagePull", Message: "not found"}},
+			Pod{Down: "ErrImagePull", Message: "not found", container: "entrypoint"}},
 		{"it was evicted", `"status":{"phase":"Failed","reason":"Evicted","message":"low on memory"}`, Pod{Down: "Evicted", Message: "low on memory"}},
 		{"it stops", `"status":{"phase":"Running",` + running + `}]}`, Pod{Stopping: "3m"}},
 	}

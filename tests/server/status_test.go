@@ -27,6 +27,7 @@ func TestStatus(t *testing.T) {
 	old := r.Leader()
 	r.Isolate(release.Drop, old)
 	expectProblems(t, r, old.Name+" was master, and refuses writes: most pods do not answer: they may elect another master")
+	expectChange(t, r, "failover", old, "it stopped answering")
 	r.Heal()
 	expectProblems(t, r)
 	expectChange(t, r, "failover", old, "most pods did not answer it")

@@ -53,7 +53,8 @@ groups:
             summary: "The volume of {{ $labels.pod }} is {{ $value | humanizePercentage }} full"
             runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#the-disk-fails-or-is-full
         - alert: ValkeyFailoversRepeat
-          expr: sum by (namespace) (increase(valkey_failovers_total[1h])) > 2.5
+          # Of one shard: a lost node may have had the masters of several.
+          expr: max by (namespace) (sum by (namespace, shard) (label_replace(increase(valkey_failovers_total[1h]), "shard", "$1", "pod", ".*-shard-([0-9]+)-[0-9]+"))) > 2.5
           labels: {severity: warning}
           annotations:
             summary: "$release has had three failovers or more in an hour"
