@@ -35,7 +35,7 @@ type Member struct {
 	Self      bool
 	Handshake bool // not known yet: its id is temporary
 	Connected bool
-	Answered  bool // at least once
+	Answered  bool   // at least once
 	Failed    bool   // it didn't answer for cluster-node-timeout, or has no known address
 	Replica   bool   // as opposed to a master
 	Follows   string // a replica's master, unless it's unknown
