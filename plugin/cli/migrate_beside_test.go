@@ -58,6 +58,15 @@ func TestMigrateBesideTheOldRelease(t *testing.T) {
 			want:   "master.sidecars: [{name: b, image: 'b:1'}]", said: []string{"what mounts redis-password"}},
 		{name: "a hook with a script of the old chart", from: bitnami,
 			values: "master: {lifecycleHooks: {postStart: {exec: {command: [sh, -c, /health/ping.sh]}}}}", want: "master.lifecycleHooks:", said: []string{"/health/ping.sh"}},
+		{name: "a hook with a variable of the old chart", from: bitnami,
+			values: "master: {lifecycleHooks: {postStart: {exec: {command: [sh, -c, 'redis-cli -a $REDIS_PASSWORD ping']}}}}", want: "master.lifecycleHooks:", said: []string{"$REDIS_PASSWORD"}},
+		{name: "objects of the old release", from: bitnami,
+			values: "{master: {extraEnvVars: [{name: A, valueFrom: {secretKeyRef: {name: old-redis, key: k}}}], extraVolumes: [{name: s, configMap: {name: old-redis-scripts}}]}, auth: {existingSecret: old-redis-mine}}",
+			said:   []string{"if old-redis belongs to the old release", "if old-redis-scripts belongs"}, unsaid: "old-redis-mine belongs"},
+		{name: "a named port of Sentinels", from: bitnami, values: "{sentinel: {enabled: true}, networkPolicy: {extraIngress: [{ports: [{port: redis-sentinel}]}]}}",
+			want: "networkPolicy.extraIngress: [{ports: [{port: 26379}]}]"},
+		{name: "other ports", from: "redis-ha", values: "{redis: {port: 7000}, sentinel: {port: 27000}, networkPolicy: {enabled: true, ingressRules: [{selectors: [{podSelector: {}}]}]}}",
+			want: "networkPolicy.extraIngress: [{from: [{podSelector: {}}], ports: [{port: 7000}, {port: 27000}, {port: 6380, protocol: TCP}]}]", said: []string{", port 7000,", "old-redis-ha:27000"}},
 		{name: "a probe that reads the old Secret", from: "valkey-helm-0",
 			values: "livenessProbe: {customProbe: {exec: {command: [cat, /valkey-users-secret/default]}}}", want: "master.customLivenessProbe:"},
 		{name: "a probe with the old name of a port", from: bitnami, values: "master: {customLivenessProbe: {tcpSocket: {port: redis}}}", want: "master.customLivenessProbe:"},
@@ -65,6 +74,25 @@ func TestMigrateBesideTheOldRelease(t *testing.T) {
 	} {
 		t.Run(tt.name, tt.run)
 	}
+}
+
+// An umbrella chart has its values in a manifest.
+func TestMigrateAnUmbrellaInAManifest(t *testing.T) {
+	stdout, stderr, code := execute(`apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+spec:
+  chart: {spec: {chart: shop}}
+  values:
+    global: {storageClass: fast, redis: {password: s3cret}}
+    redis:
+      architecture: standalone
+      master: {persistence: {size: 20Gi}}
+`, "migrate", "-")
+	require.Equal(t, Clean, code, stderr)
+	require.NotContains(t, stderr, "Unknown to the old chart")
+	require.Contains(t, stdout, "password: s3cret")
+	require.Contains(t, stdout, "storageClass: fast")
+	require.Contains(t, stderr, "Keep the old values below redis")
 }
 
 // The report says what clients need, with the names that the old release has.

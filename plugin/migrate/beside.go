@@ -1,6 +1,7 @@
 package migrate
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"regexp"
@@ -63,15 +64,35 @@ func (old oldRelease) leftovers(o options) (found []misfit) {
 		for _, key := range []string{"extraVolumeMounts", "initContainers", "sidecars"} {
 			found = append(found, old.mounts(place+key, o.items(place+key), volumes)...)
 		}
-		if file := old.ownFile(o, place, fmt.Sprint(o.at(place+"lifecycleHooks"))); file != "" {
-			found = append(found, misfit{path: place + "lifecycleHooks", kind: ToDo, why: "left out, because only the old pods have " + file})
+		hooks := fmt.Sprint(o.at(place + "lifecycleHooks"))
+		if needed := cmp.Or(old.ownFile(o, place, hooks), oldVariable.FindString(hooks)); needed != "" {
+			found = append(found, misfit{path: place + "lifecycleHooks", kind: ToDo, why: "left out, because only the old pods have " + needed})
 		}
+		for _, key := range []string{"extraEnvVars", "extraEnvVarsCM", "extraEnvVarsSecret", "extraVolumes", "initContainers", "sidecars"} {
+			found = append(found, old.objects(o, place+key)...)
+		}
+	}
+	for _, path := range []string{"auth.existingSecret", "tls.existingSecret", "existingConfigmap"} {
+		found = append(found, old.objects(o, path)...)
 	}
 	for key, place := range map[string]string{"commonConfiguration": "master.", "master.configuration": "master.", "replica.configuration": "replica."} {
 		found = append(found, old.files(o, place, key)...)
 	}
 	slices.SortStableFunc(found, func(a, b misfit) int { return strings.Compare(a.path, b.path) })
 	return append(found, writePort(o)...)
+}
+
+// oldVariable matches the environment variables that the other charts give their scripts.
+var oldVariable = regexp.MustCompile(`\$\{?(?:REDIS|VALKEY)\w+\}?`)
+
+// objects finds Secrets and ConfigMaps that the old release seems to own: they have the names that its chart gives them.
+func (old oldRelease) objects(o options, path string) []misfit {
+	owned := regexp.MustCompile(`(?:^|name:|secretName:)(` + regexp.QuoteMeta(old.fullname) + `(?:-(?:scripts|health|configuration|config|crt|auth))?)(?:$|[ \]])`)
+	match := owned.FindStringSubmatch(fmt.Sprint(o.at(path)))
+	if match == nil {
+		return nil
+	}
+	return []misfit{{path: path, kind: ToDo, stays: true, why: "if " + match[1] + " belongs to the old release, name a copy: it is deleted with that release"}}
 }
 
 // dataVolume is the name of the data volume in this chart's pods.
@@ -161,16 +182,21 @@ func writePort(o options) []misfit {
 	changed := false
 	for _, rule := range mappings(rules) {
 		ports := options(rule).items("ports")
+		opened := false
 		for _, p := range ports {
-			if port := values.Text(p["port"]); port == fmt.Sprint(server) || port == "redis" || port == "tcp" {
-				p["port"] = server
-				rule["ports"], changed = append(rule["ports"].([]any), map[string]any{"port": proxy, "protocol": "TCP"}), true
-				break
+			switch values.Text(p["port"]) {
+			case fmt.Sprint(server), "redis", "valkey", "tcp":
+				p["port"], opened = server, true
+			case "redis-sentinel", "valkey-sentinel":
+				p["port"], changed = o.count("containerPorts.sentinel", 26379), true
 			}
+		}
+		if opened {
+			rule["ports"], changed = append(rule["ports"].([]any), map[string]any{"port": proxy, "protocol": "TCP"}), true
 		}
 	}
 	if !changed {
 		return nil
 	}
-	return []misfit{{path: path, kind: Differs, value: rules, why: fmt.Sprintf("clients write through port %d of the pods, so these rules open it too", proxy)}}
+	return []misfit{{path: path, kind: Differs, value: rules, why: fmt.Sprintf("the ports have other names, and clients write through port %d of the pods", proxy)}}
 }

@@ -44,7 +44,8 @@ func policyRules(in input) result {
 		rule[peers] = rule["selectors"]
 		delete(rule, "selectors")
 		if rule["ports"] == nil && peers == "from" {
-			rule["ports"] = []any{map[string]any{"port": 6379}, map[string]any{"port": 26379}}
+			old := options(in.given)
+			rule["ports"] = []any{map[string]any{"port": old.count("redis.port", 6379)}, map[string]any{"port": old.count("sentinel.port", 26379)}}
 		}
 		r.same, r.value = false, rules
 	}

@@ -135,8 +135,8 @@ func keysOf(value any) *step {
 	return s
 }
 
-// dependency matches a key at the top of a file that may be that of a dependency.
-var dependency = regexp.MustCompile(`(?m)^["']?(\S*(?:redis|valkey)\S*?)["']?:`)
+// dependency matches a key that may be that of a dependency.
+var dependency = regexp.MustCompile(`([\w.-]*(?:redis|valkey)[\w.-]*)["']?:`)
 
 // Dependency returns the key under which an umbrella chart's file has the values for one of the
 // charts, or for this one; empty if there is none.

@@ -131,6 +131,8 @@ func (old oldRelease) steps(now options, section *values.Section) []string {
 	}
 	switch {
 	case section == nil:
+	case section.Key == "valkey":
+		all = append(all, "Add this chart to Chart.yaml with an alias, and put these values below that. Keep the old values below valkey until the data is moved.")
 	case section.Key != "": // Helm passes on only what is below the name or alias of a dependency
 		all = append(all, fmt.Sprintf("Add this chart to Chart.yaml, and put these values below its name or alias. Keep the old values below %s until the data is moved.", section.Key))
 	default:
@@ -138,7 +140,7 @@ func (old oldRelease) steps(now options, section *values.Section) []string {
 	}
 	password := now.on("auth.enabled", true)
 	add(password && old.PasswordKey != "" && !now.has("auth.password") && !now.has("auth.existingSecret"),
-		fmt.Sprintf("Keep the password: copy the key %s of the Secret %s into a Secret of your own, and set auth.existingSecret.", old.PasswordKey, old.fullname))
+		fmt.Sprintf("Keep the password: copy the key %s of the Secret %s into a Secret of your own, as valkey-password, and set auth.existingSecret.", old.PasswordKey, old.fullname))
 	closed := now.on("networkPolicy.enabled", true) && !now.on("networkPolicy.allowExternal", true)
 	copies := old.volumes > 0
 	add(copies && closed && old.ClientLabel, fmt.Sprintf("Let the new pods reach the old ones: add %s-client: \"true\" to podLabels.", old.fullname))
@@ -154,11 +156,12 @@ func (old oldRelease) copyStep(now options) string {
 		return fmt.Sprintf("Copy the data from %s (%d shards) with externalMaster: %s#clusters", old.fullname, now.count("cluster.shards", 3), guide)
 	}
 	host, chapter := fmt.Sprintf("%s%s-N.%[1]s%[3]s (the master's pod)", old.fullname, old.Pod, old.Headless), "#move-the-data"
+	port := now.count("containerPorts.valkey", 6379)
 	if masters := suffixes(old.services(), "master"); len(masters) > 0 {
-		host = old.fullname + masters[0]
-		if port := now.count("master.service.ports.valkey", 6379); port != 6379 {
-			host += fmt.Sprintf(", port %d,", port)
-		}
+		host, port = old.fullname+masters[0], now.count("master.service.ports.valkey", 6379)
+	}
+	if port != 6379 {
+		host += fmt.Sprintf(", port %d,", port)
 	}
 	if old.sentinel {
 		chapter = "#with-sentinel"
@@ -169,14 +172,16 @@ func (old oldRelease) copyStep(now options) string {
 func (old oldRelease) clientsStep(now options) string {
 	var moves []string
 	for _, s := range old.services() {
-		role, port := s.To, ""
+		role, before, port := s.To, "", ""
 		switch s.To {
 		case "any": // its clients may write
 			role = "master"
 		case "sentinel":
-			port = fmt.Sprintf(":%d", now.count("sentinel.service.ports.sentinel", 26379))
+			number := now.count("sentinel.service.ports.sentinel", 26379)
+			// In the charts that have sentinel.port, it is also the port of the Service.
+			before, port = fmt.Sprintf(":%d", old.given.count("sentinel.port", number)), fmt.Sprintf(":%d", number)
 		}
-		moves = append(moves, fmt.Sprintf("from %s%s%s to %s-%s%[3]s", old.fullname, s.Suffix, port, newName, role))
+		moves = append(moves, fmt.Sprintf("from %s%s%s to %s-%s%s", old.fullname, s.Suffix, before, newName, role, port))
 	}
 	return "Move clients " + strings.Join(moves, ", ") + "."
 }

@@ -29,11 +29,17 @@ func (o Options) Empty() bool {
 
 // Section finds the values for the chart in a file. It returns nil if the file has nothing else.
 func (o Options) Section(data []byte) (*Section, error) {
-	key := o.Key
-	if key == "" && o.FindKey != nil {
-		key = o.FindKey(data)
+	if o.Key != "" || o.FindKey == nil {
+		return FindSection(data, o.Key)
 	}
-	return FindSection(data, key)
+	key := o.FindKey(data)
+	section, err := FindSection(data, key)
+	if err == nil && section != nil && key == "" { // the manifest may be that of an umbrella chart
+		if key = o.FindKey(section.InPlace()); key != "" {
+			return FindSection(data, key)
+		}
+	}
+	return section, err
 }
 
 // FlagError is a flag whose text cannot be read as values.

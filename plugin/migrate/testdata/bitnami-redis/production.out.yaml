@@ -8,6 +8,8 @@
 # imageRegistry: mirror.example.org
 architecture: replication
 auth:
+  # To do: auth.existingSecret: if redis belongs to the old release, name a copy: it is
+  # deleted with that release
   existingSecret: redis
   existingSecretPasswordKey: redis-password
 tls:
