@@ -1481,8 +1481,8 @@ spec:
           annotations:
             runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#the-master-has-changed
             summary: space/rel-valkey has had three failovers or more in an hour
-          expr: sum by (namespace) (increase(valkey_failovers_total{namespace='space',pod=~'rel-valkey-(master|replica|sentinel|shard-[0-9]+)-[0-9]+'}[1h]))
-            > 2.5
+          expr: max by (namespace) (sum by (namespace, shard) (label_replace(increase(valkey_failovers_total{namespace='space',pod=~'rel-valkey-(master|replica|sentinel|shard-[0-9]+)-[0-9]+'}[1h]),
+            "shard", "$1", "pod", ".*-shard-([0-9]+)-[0-9]+"))) > 2.5
           labels:
             severity: warning
         -
