@@ -11,8 +11,9 @@ import (
 
 // Change is a change of the master, as one pod saw it.
 type Change struct {
-	Time    int64         `json:"time"` // Unix time when the new master was elected
-	Term    uint64        `json:"term"` // of the new master
+	Time    int64         `json:"time"`  // Unix time when the new master was elected
+	Term    uint64        `json:"term"`  // of the new master
+	Ended   uint64        `json:"ended"` // the term of the old master
 	From    string        `json:"from"`
 	To      string        `json:"to"`
 	Planned bool          `json:"planned,omitempty"` // a handover, not a failover
@@ -46,7 +47,7 @@ func (c *Controller) recordHistory(killed bool) {
 		return
 	}
 	if s.Promised.Number != h.term && h.master != "" {
-		change := Change{h.epoch + int64(c.now/time.Second), s.Promised.Number, h.master, s.Leader, h.planned, h.reason, c.now - h.seen}
+		change := Change{h.epoch + int64(c.now/time.Second), s.Promised.Number, h.term, h.master, s.Leader, h.planned, h.reason, c.now - h.seen}
 		h.changes = append(slices.Clone(h.changes[max(0, len(h.changes)+1-maxChanges):]), change)
 		if !h.planned && s.Leader == c.Settings.PodName && s.Leader != h.master {
 			c.counters.Failovers++

@@ -13,6 +13,7 @@ import (
 type Change struct {
 	Time    int64         `json:"time"`
 	Term    uint64        `json:"term"`
+	Ended   uint64        `json:"ended"`
 	From    string        `json:"from"`
 	To      string        `json:"to"`
 	Planned bool          `json:"planned,omitempty"`
@@ -27,11 +28,7 @@ func (r *Release) mergeHistory() {
 		winner string
 		term   uint64
 	}
-	type lostBy struct {
-		election
-		pod string
-	}
-	merged, reasons := map[election]Change{}, map[lostBy]string{}
+	merged, reasons := map[election]Change{}, map[election]string{}
 	fromWinner := map[election]bool{}
 	for _, p := range r.Pods {
 		if p.Server == nil {
@@ -43,14 +40,14 @@ func (r *Release) mergeHistory() {
 				merged[e], fromWinner[e] = c, c.To == p.Name
 			}
 			if c.Reason != "" {
-				reasons[lostBy{e, c.From}] = c.Reason
+				reasons[election{c.From, c.Ended}] = c.Reason
 			}
 		}
 		p.Server.History = nil
 	}
 	r.History = []Change{}
-	for e, c := range merged {
-		c.Reason = reasons[lostBy{e, c.From}]
+	for _, c := range merged {
+		c.Reason = reasons[election{c.From, c.Ended}]
 		r.History = append(r.History, c)
 	}
 	slices.SortFunc(r.History, func(a, b Change) int {

@@ -190,9 +190,9 @@ func TestHistory(t *testing.T) {
 	r := healthy(t)
 	at := now.Unix()
 	// The old master was cut off for an hour, and has missed a change.
-	r.Pods[0].Server.History = []Change{{Time: at, Term: 3, From: "hv-master-0", To: "hv-replica-1", Reason: "most pods did not answer it", Gap: time.Hour}}
-	first := Change{Time: at - 3600, Term: 2, From: "hv-master-0", To: "hv-replica-0", Gap: 1500 * time.Millisecond}
-	second := Change{Time: at - 60, Term: 3, From: "hv-replica-0", To: "hv-replica-1", Planned: true}
+	r.Pods[0].Server.History = []Change{{Time: at, Term: 3, Ended: 1, From: "hv-master-0", To: "hv-replica-1", Reason: "most pods did not answer it", Gap: time.Hour}}
+	first := Change{Time: at - 3600, Term: 2, Ended: 1, From: "hv-master-0", To: "hv-replica-0", Gap: 1500 * time.Millisecond}
+	second := Change{Time: at - 60, Term: 3, Ended: 2, From: "hv-replica-0", To: "hv-replica-1", Planned: true}
 	r.Pods[1].Server.History, r.Pods[2].Server.History = []Change{first, second}, []Change{first, second}
 	r.Pods[1].Server.History[1].Reason = "it was told to stop"
 	r.Judge(now)
@@ -200,7 +200,7 @@ func TestHistory(t *testing.T) {
 	require.NoError(t, r.Text(&text))
 	require.Contains(t, text.String(), `
 TIME (UTC)           CHANGE    FROM          TO            GAP   REASON
-2026-06-01 11:00:00  failover  hv-master-0   hv-replica-0  1.5s  it stopped answering
+2026-06-01 11:00:00  failover  hv-master-0   hv-replica-0  1.5s  most pods did not answer it
 2026-06-01 11:59:00  handover  hv-replica-0  hv-replica-1  0.0s  it was told to stop
 `)
 }
