@@ -127,13 +127,12 @@ func replicaIsDetached(t *testing.T) {
 	r.Isolate("tcp dport 9122 drop", replica) // the servers go on talking to each other
 	replica.WaitState("waiting")
 	replica.Do("CONFIG", "SET", "masteruser", acl.Replication, "masterauth", password)
-	release.Eventually(t, 10*time.Second, "a server that logs in as nobody", func() error {
+	release.Eventually(t, 10*time.Second, "a server that logs in as nobody, and has no link", func() error {
 		if now := replica.Do("CONFIG", "GET", "masteruser").Array[1].Str; now != acl.Nobody {
 			return errors.New(now)
 		}
-		return nil
+		return mentions(replica.MustInfo()["master_link_status"], "down") // the pod ends the link after it has changed the login
 	})
-	require.Equal(t, "down", replica.MustInfo()["master_link_status"])
 	r.Heal()
 	r.WaitSharded()
 }
