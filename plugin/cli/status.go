@@ -150,7 +150,7 @@ func readReleases(ctx context.Context, kubectl driver.Kubectl, name string, time
 	if name == "" {
 		selector, flags = ours.FullnameLabel, []string{"--all-namespaces"}
 	}
-	objects, err := getObjects(ctx, kubectl, namespace, "statefulsets,pods", selector, flags...)
+	objects, err := getObjects(ctx, kubectl, namespace, "statefulsets,cronjobs,pods", selector, flags...)
 	if err != nil {
 		return nil, fmt.Errorf("read the pods: %w", err)
 	}

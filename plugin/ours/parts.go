@@ -18,6 +18,9 @@ const (
 	Cluster  = "cluster" // all pods of a release with shards
 )
 
+// Backup is the component of the CronJob that makes backups, and the name of its container.
+const Backup = "backup"
+
 // DataLocation is the component of the Secret that names the StatefulSet with the data.
 const DataLocation = "data-location"
 

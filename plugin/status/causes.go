@@ -44,10 +44,13 @@ func (p *Pod) Crashed() string {
 	return cmp.Or(p.container, ours.ServerContainer)
 }
 
-// ReadLog finds out why a container has ended: the last error of the entrypoint, or the last words of a server that has died.
-func (p *Pod) ReadLog(log []byte) {
+// ReadLog finds out why the container that Crashed returns has ended.
+func (p *Pod) ReadLog(log []byte) { p.Message = cmp.Or(lastWords(string(log)), p.Message) }
+
+// lastWords returns the last error of the entrypoint in a log, or the last lines of a server that has died.
+func lastWords(log string) string {
 	var lastError, lineBefore, lastLine string
-	for line := range strings.Lines(string(log)) {
+	for line := range strings.Lines(log) {
 		var record struct{ Level, Msg, Error string }
 		switch err := json.Unmarshal([]byte(line), &record); {
 		case strings.TrimSpace(line) == "":
@@ -59,9 +62,7 @@ func (p *Pod) ReadLog(log []byte) {
 			lastError = strings.TrimSuffix(record.Msg+": "+record.Error, ": ")
 		}
 	}
-	if said := cmp.Or(lastError, lastLine); said != "" {
-		p.Message = strings.Join(strings.Fields(said), " ")
-	}
+	return strings.Join(strings.Fields(cmp.Or(lastError, lastLine)), " ")
 }
 
 // causes are messages of Kubernetes about pods that don't run. In what and fix, $1 is the first group of the pattern.
@@ -96,32 +97,4 @@ func (r *Release) down(p *Pod) {
 		fix = "kubectl describe statefulset " + p.Name[:strings.LastIndexByte(p.Name, '-')]
 	}
 	r.add(p.Name, runbook, fix, "doesn't run: %s", strings.TrimSuffix(p.Down+": "+p.Message, ": "))
-}
-
-// Backup is a backup that has failed.
-type Backup struct {
-	Pod     string `json:"pod"`
-	Message string `json:"message"`
-}
-
-// failedBackups returns the last backup of each copy of the chart, if it has failed.
-func failedBackups(objects []manifest.Object) (failed []Backup) {
-	ended := slices.DeleteFunc(slices.Clone(objects), func(o manifest.Object) bool {
-		phase := o.Text("status", "phase")
-		return o.Kind() != "Pod" || o.Label(ours.ComponentLabel) != "backup" || phase != "Failed" && phase != "Succeeded"
-	})
-	created := func(o manifest.Object) string { return o.Text("metadata", "creationTimestamp") }
-	slices.SortStableFunc(ended, func(a, b manifest.Object) int { return cmp.Compare(created(b), created(a)) })
-	seen := map[string]bool{}
-	for _, o := range ended {
-		if fullname := o.Label(ours.FullnameLabel); !seen[fullname] && o.Text("status", "phase") == "Failed" {
-			container, _ := o.Item("backup", "status", "containerStatuses")
-			end := container.Part("state", "terminated")
-			p := Pod{Message: cmp.Or(end.Text("reason"), o.Text("status", "reason"))}
-			p.ReadLog([]byte(end.Text("message")))
-			failed = append(failed, Backup{o.Name(), p.Message})
-		}
-		seen[o.Label(ours.FullnameLabel)] = true
-	}
-	return failed
 }

@@ -17,7 +17,7 @@ type Problem struct {
 	Where   string   `json:"where"`          // a pod, or the common prefix of several pods
 	Also    []string `json:"also,omitempty"` // others with the same problem
 	What    string   `json:"what"`
-	Fix     string   `json:"fix"`
+	Fixes   []string `json:"fixes"` // more than one if each of them needs its own
 	Runbook string   `json:"runbook"`
 }
 
@@ -38,6 +38,7 @@ const (
 	expires        = "operations.md#the-certificate-expires"
 	oldServer      = "operations.md#the-old-server-cant-be-reached"
 	sentinelBroken = "operations.md#a-sentinel-doesnt-know-the-master"
+	restoreFails   = "backup.md#restore"
 	backupFails    = "operations.md#a-backup-fails-or-is-late"
 	writesLost     = "operations.md#writes-are-lost"
 	userBroken     = "users.md#if-a-user-doesnt-work"
@@ -52,7 +53,8 @@ const (
 	volumeFull = 0.8
 	// sharedDiskFull is for volumes that are much larger than their claims, such as folders on a node.
 	sharedDiskFull = 0.95
-	expireSoon     = 7 * 24 * time.Hour
+	// maxLag is how many seconds a replica may be behind, also if timeouts.replicaLag allows more.
+	maxLag = 10
 	// lossFor is how long lost writes are reported.
 	lossFor = 24 * time.Hour
 )
@@ -67,6 +69,11 @@ func (r *Release) Judge(now time.Time) {
 	if r.apiTooSlow() {
 		return
 	}
+	for _, p := range r.Pods {
+		if p.Server != nil && p.Stopping == "" {
+			r.outage(p, now)
+		}
+	}
 	masters := map[string]*Pod{}
 	for i, p := range r.Pods {
 		if i == 0 || p.Group != r.Pods[i-1].Group {
@@ -80,8 +87,8 @@ func (r *Release) Judge(now time.Time) {
 	if len(r.Pods) == 0 {
 		return // it hibernates
 	}
-	for _, b := range r.FailedBackups {
-		r.add(b.Pod, backupFails, "correct the values or the Secret, and try it: helm valkey backup RELEASE", "could not make a backup: %s", b.Message)
+	for _, b := range r.Backups {
+		r.backups(b, now)
 	}
 }
 
@@ -95,7 +102,29 @@ func (r *Release) container(p *Pod) {
 	}
 }
 
-// apiTooSlow reports a problem if several pods are ready, and none has answered in time. They are hardly all cut off.
+// outage reports what a running pod knows that can stop replication or elections.
+func (r *Release) outage(p *Pod, now time.Time) {
+	s := p.Server
+	if s.Certificate != nil && !s.Certificate.Expires.After(now) {
+		r.certificate(p)
+	}
+	if s.Data.DiskFails {
+		r.volume(p)
+		r.add(p.Name, diskFails, "kubectl logs POD --tail=50", "can't write its data to disk")
+	}
+	unreachable := func(peer Peer) bool {
+		runs := slices.ContainsFunc(r.Pods, func(o *Pod) bool { return o.Name == peer.Name && o.Server != nil && o.Stopping == "" })
+		return runs && peer.Answer == "unknown" && peer.Address != ""
+	}
+	if (s.State == "waiting" || s.State == "fenced") && slices.ContainsFunc(s.Peers, unreachable) {
+		r.add(p.Name, cutOff, network, "can't reach other pods on the control port (9122 by default), although they run")
+	}
+}
+
+const network = "check the network of its node, service meshes and network policies: kubectl get networkpolicies"
+
+// apiTooSlow reports whether all running pods are ready, but none has answered in time. Then kubectl exec is the likely
+// cause, so this adds one problem instead of one for each pod. A single pod is not enough to tell.
 func (r *Release) apiTooSlow() bool {
 	running := slices.DeleteFunc(slices.Clone(r.Pods), func(p *Pod) bool { return p.Down != "" })
 	if len(running) < 2 || slices.ContainsFunc(running, func(p *Pod) bool { return !p.Late || !p.ready }) {
@@ -105,14 +134,22 @@ func (r *Release) apiTooSlow() bool {
 	return true
 }
 
+// add adds a problem, or adds the pod and its fix to a problem with the same text.
 func (r *Release) add(where, runbook, fix, what string, args ...any) {
 	what = fmt.Sprintf(what, args...)
-	if i := slices.IndexFunc(r.Problems, func(p Problem) bool { return p.What == what }); i >= 0 {
-		r.Problems[i].Also = append(r.Problems[i].Also, where)
+	fix = strings.NewReplacer("POD", where, "RELEASE", r.Name, "kubectl ", "kubectl -n "+r.Namespace+" ", "helm ", "helm -n "+r.Namespace+" ").Replace(fix)
+	i := slices.IndexFunc(r.Problems, func(p Problem) bool { return p.What == what })
+	if i < 0 {
+		r.Problems = append(r.Problems, Problem{Where: where, What: what, Fixes: []string{fix}, Runbook: pages + runbook})
 		return
 	}
-	fix = strings.NewReplacer("POD", where, "RELEASE", r.Name, "kubectl ", "kubectl -n "+r.Namespace+" ", "helm ", "helm -n "+r.Namespace+" ").Replace(fix)
-	r.Problems = append(r.Problems, Problem{Where: where, What: what, Fix: fix, Runbook: pages + runbook})
+	same := &r.Problems[i]
+	if where != same.Where && !slices.Contains(same.Also, where) {
+		same.Also = append(same.Also, where)
+	}
+	if !slices.Contains(same.Fixes, fix) {
+		same.Fixes = append(same.Fixes, fix)
+	}
 }
 
 // master returns the master of a group according to the pods with the latest term, or nil.
@@ -139,6 +176,10 @@ func (r *Release) master(group string) *Pod {
 		case s.Data.Damaged:
 			runbook = damaged
 			reason, fix = advice(s.Reason)
+		case strings.HasPrefix(s.Reason, "can't restore backup"):
+			runbook, reason, fix = restoreFails, s.Reason, "correct restore.from or the bucket in the values, and upgrade again. They are: helm get values RELEASE"
+		case strings.HasPrefix(s.Reason, "restoring backup"):
+			runbook, reason, fix = restoreFails, s.Reason, "wait until it has the data"
 		case s.Leader == "" || s.State == "fenced":
 			if s.Elsewhere {
 				runbook = dataElsewhere
@@ -192,7 +233,9 @@ func (r *Release) pod(p, master *Pod, now time.Time) {
 		r.state(p, master)
 		r.loss(p, now)
 		r.limits(p)
-		r.settings(p, now)
+		r.volume(p)
+		r.certificate(p)
+		r.settings(p)
 	}
 }
 
@@ -215,7 +258,6 @@ func (r *Release) sentinel(p, master *Pod) {
 // state checks a server's replication state. A missing master is reported once for the group, not for
 // each pod.
 func (r *Release) state(p, master *Pod) {
-	const network = "check the network of its node, network policies and service meshes"
 	s := p.Server
 	switch {
 	case s.State == "fenced":
@@ -226,11 +268,29 @@ func (r *Release) state(p, master *Pod) {
 	case s.State == "master" && master != p:
 		r.add(p.Name, cutOff, network, "is master in term %d, although %s has replaced it", s.Term, master.Name)
 	case s.Unready != "":
-		r.add(p.Name, missing, "wait until it has the data. If that never ends: kubectl logs "+master.Name+" --tail=50", "is not ready: %s", s.Unready)
+		// Unready may say only how far it is behind. Reason has the server's words.
+		why := s.Unready
+		if !strings.Contains(why, s.Reason) {
+			why += ": " + s.Reason
+		}
+		r.add(p.Name, missing, syncFix(why, master), "is not ready: %s", why)
+	case s.Replication.Lag > maxLag:
+		r.add(p.Name, missing, syncFix(s.Reason, master), "is %ds behind %s", s.Replication.Lag, master.Name)
 	}
 	if e := s.External; e != nil && (e.Problem != "" || s.State == "following" && !e.LinkUp) {
 		r.add(p.Name, oldServer, "check that server, and externalMaster in the values", "can't copy %s: %s", e.Address, cmp.Or(e.Problem, "there is no connection"))
 	}
+}
+
+// syncFix returns what to do about a replica that is not in sync.
+func syncFix(why string, master *Pod) string {
+	switch {
+	case strings.Contains(why, "client-output-buffer-limit"):
+		return "raise client-output-buffer-limit for replicas in commonConfiguration. The master says by how much: kubectl logs " + master.Name + " --tail=50"
+	case strings.Contains(why, "Timeout connecting"), strings.Contains(why, "Error condition on socket"):
+		return "it can't connect to the master's server (port 6379 by default): " + network
+	}
+	return "wait until it has the data. If that never ends: kubectl logs " + master.Name + " --tail=50"
 }
 
 func (r *Release) loss(p *Pod, now time.Time) {
@@ -261,27 +321,35 @@ func (r *Release) limits(p *Pod) {
 	if full(s.Clients.Proxied, s.Clients.MaxProxied) {
 		r.add(p.Name, refused, leaks+"proxy.maxConnections", "has %d of %d connections at its write endpoint", s.Clients.Proxied, s.Clients.MaxProxied)
 	}
-	if u := s.Data.Usage; u != nil {
-		limit, fix := volumeFull, fmt.Sprintf("helm valkey resize RELEASE %dGi", 2*((u.Size-1)>>30+1))
-		if p.claimed > 0 && u.Size > 2*p.claimed {
-			limit, fix = sharedDiskFull, "free space on that disk: the volume shares it with others"
-		}
-		if float64(u.Used) > limit*float64(u.Size) {
-			r.add(p.Name, diskFails, fix, "uses %s of its volume's %s, and refuses writes when that is full", size(u.Used), size(u.Size))
-		}
+}
+
+func (r *Release) volume(p *Pod) {
+	u := p.Server.Data.Usage
+	if u == nil {
+		return
 	}
-	if s.Data.DiskFails {
-		r.add(p.Name, diskFails, "kubectl logs POD --tail=50", "can't write its data to disk")
+	limit, fix := volumeFull, fmt.Sprintf("helm valkey resize RELEASE %dGi", 2*((max(u.Size, p.claimed)-1)>>30+1))
+	switch {
+	case p.claimed == 0 && len(p.claims) > 0: // an existingClaim
+		fix = "enlarge its claim: kubectl describe pvc " + strings.Join(p.claims, " ")
+	case p.claimed > 0 && u.Size > 2*p.claimed:
+		limit, fix = sharedDiskFull, "free space on that disk: the volume shares it with others"
+	case p.Component != ours.Cluster: // the volumes of the other component may be larger already
+		fix += " --component " + p.Component
+	}
+	if float64(u.Used) > limit*float64(u.Size) {
+		r.add(p.Name, diskFails, fix, "uses %s of its volume's %s, and refuses writes when that is full", size(u.Used), size(u.Size))
 	}
 }
 
-func (r *Release) settings(p *Pod, now time.Time) {
-	const renew = "put a valid certificate into the Secret. With cert-manager: kubectl describe certificate"
+// certificate reports what the pod says: only it knows for how long its certificate was issued.
+func (r *Release) certificate(p *Pod) {
 	if c := p.Server.Certificate; c != nil && c.Problem != "" {
-		r.add(p.Name, expires, renew, "refuses a new certificate: %s", c.Problem)
-	} else if c != nil && c.Expires.Sub(now) < expireSoon {
-		r.add(p.Name, expires, renew, "has a certificate that expires on %s", c.Expires.Format(time.DateOnly))
+		r.add(p.Name, expires, "put a valid certificate into its Secret: kubectl describe secret "+p.tlsSecret, "has a problem with TLS: %s", c.Problem)
 	}
+}
+
+func (r *Release) settings(p *Pod) {
 	if len(p.Server.Configuration.Pending) > 0 {
 		r.add(p.Name, unconfigured, "correct the values, or restart the pods: kubectl rollout restart statefulset -l app.kubernetes.io/instance=RELEASE",
 			"doesn't run with its new configuration: %s", strings.Join(p.Server.Configuration.Pending, "; "))

@@ -18,12 +18,12 @@ import (
 
 // Release is a snapshot of the state of a release.
 type Release struct {
-	Name          string    `json:"release"`
-	Namespace     string    `json:"namespace"`
-	Problems      []Problem `json:"problems"`
-	Pods          []*Pod    `json:"pods"`
-	History       []Change  `json:"history"` // of all pods
-	FailedBackups []Backup  `json:"failedBackups,omitempty"`
+	Name      string    `json:"release"`
+	Namespace string    `json:"namespace"`
+	Problems  []Problem `json:"problems"`
+	Pods      []*Pod    `json:"pods"`
+	History   []Change  `json:"history"` // of all pods
+	Backups   []Backups `json:"backups,omitempty"`
 
 	now time.Time // when it was judged
 }
@@ -48,6 +48,7 @@ type Pod struct {
 
 	uid       string // of the pod; of its StatefulSet if it is missing
 	claims    []string
+	tlsSecret string
 	container string // that doesn't run
 	ready     bool
 	claimed   int64 // the size of its data volume, as requested
@@ -62,6 +63,7 @@ type Server struct {
 	Unready       string        `json:"unready,omitempty"`
 	Term          uint64        `json:"term"`
 	Leader        string        `json:"leader"`
+	Peers         []Peer        `json:"peers,omitempty"`
 	Address       string        `json:"address"`
 	Engine        string        `json:"engine"`
 	Release       string        `json:"release"`
@@ -75,6 +77,13 @@ type Server struct {
 	Loss          Loss          `json:"loss,omitzero"`
 	External      *External     `json:"external,omitempty"`
 	History       []Change      `json:"history,omitempty"`
+}
+
+// Peer is what a pod knows about another one.
+type Peer struct {
+	Name    string `json:"name"`
+	Address string `json:"address"`
+	Answer  string `json:"answer"` // ok, unknown, or absent from DNS
 }
 
 // Data describes the server's data and its files.
@@ -153,7 +162,7 @@ type Sentinel struct {
 	Master string `json:"master"`
 }
 
-// Releases returns the releases that these StatefulSets and pods belong to, in order. Their pods have not been asked yet.
+// Releases returns the releases that these StatefulSets, CronJobs and pods belong to, in order. Their pods have not been asked yet.
 func Releases(objects []manifest.Object, now time.Time) (releases []*Release) {
 	byRelease := map[string][]manifest.Object{}
 	for _, o := range objects {
@@ -163,7 +172,7 @@ func Releases(objects []manifest.Object, now time.Time) (releases []*Release) {
 	for _, key := range slices.Sorted(maps.Keys(byRelease)) {
 		if own := byRelease[key]; slices.ContainsFunc(own, ours.Is) {
 			namespace, name, _ := strings.Cut(key, "/")
-			releases = append(releases, &Release{Name: name, Namespace: namespace, Pods: Pods(own, now), FailedBackups: failedBackups(own)})
+			releases = append(releases, &Release{Name: name, Namespace: namespace, Pods: Pods(own, now), Backups: backupsOf(own)})
 		}
 	}
 	return releases
@@ -219,6 +228,8 @@ func (p *Pod) describe(o manifest.Object, now time.Time) {
 			p.claims = append(p.claims, claim)
 		}
 	}
+	certificate, _ := o.Item("certificate", "spec", "volumes")
+	p.tlsSecret = certificate.Text("secret", "secretName")
 	if deadline, err := time.Parse(time.RFC3339, o.Text("metadata", "deletionTimestamp")); err == nil {
 		began := deadline.Add(-time.Duration(o.Number(0, "metadata", "deletionGracePeriodSeconds")) * time.Second)
 		p.Stopping = age(now.Sub(began))

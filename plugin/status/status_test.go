@@ -77,6 +77,19 @@ func TestJudge(t *testing.T) {
 		{"a replica is cut off", func(p []*Pod) {
 			p[replica].Server.State, p[replica].Server.Leader, p[replica].Server.Reason = "waiting", "", "waiting for votes"
 		}, []string{"hv-replica-0 sees no master, although hv-master-0 is one: waiting for votes #a-pod-is-cut-off"}},
+		{"the control port is blocked", func(p []*Pod) {
+			s := p[replica].Server
+			s.State, s.Leader, s.Reason, s.Peers[0].Answer = "waiting", "", "waiting for votes", "unknown"
+		}, []string{
+			"hv-replica-0 can't reach other pods on the control port (9122 by default), although they run #a-pod-is-cut-off",
+			"hv-replica-0 sees no master, although hv-master-0 is one: waiting for votes #a-pod-is-cut-off",
+		}},
+		{"a backup can't be restored", func(p []*Pod) {
+			for _, p := range p[:3] {
+				p.Server.State, p.Server.Leader, p.Server.Reason = "waiting", "", "waiting for votes"
+			}
+			p[replica].Server.Reason = "can't restore backup x: NoSuchKey"
+		}, []string{"hv has no master, and writes fail: can't restore backup x: NoSuchKey #restore"}},
 		{"a replica copies the data", func(p []*Pod) {
 			p[replica].Server.State, p[replica].Server.Unready = "syncing", "full sync from hv-master-0"
 		}, []string{"hv-replica-0 is not ready: full sync from hv-master-0 #replicas-are-missing"}},
@@ -133,12 +146,15 @@ func TestJudge(t *testing.T) {
 			"hv-master-0 has 9999 of 10000 connections #connections-are-refused", "hv-master-0 has 9999 of 10000 connections at its write endpoint #connections-are-refused",
 		}},
 		{"the disk is full", func(p []*Pod) { p[master].Server.Data.DiskFails = true }, []string{"hv-master-0 can't write its data to disk #the-disk-fails-or-is-full"}},
-		{"a certificate ends", func(p []*Pod) { p[master].Server.Certificate = &Certificate{Expires: now.Add(6 * 24 * time.Hour)} },
-			[]string{"hv-master-0 has a certificate that expires on 2026-06-07 #the-certificate-expires"}},
-		{"a certificate is refused", func(p []*Pod) {
-			p[master].Server.Certificate = &Certificate{Expires: now.Add(time.Hour), Problem: "no key"}
-		},
-			[]string{"hv-master-0 refuses a new certificate: no key #the-certificate-expires"}},
+		{"a certificate is valid for only a day", func(p []*Pod) { p[master].Server.Certificate = &Certificate{Expires: now.Add(20 * time.Hour)} }, nil},
+		{"a certificate ends", func(p []*Pod) {
+			p[master].Server.Certificate = &Certificate{Expires: now.Add(time.Hour), Problem: "the certificate expires at 13:00"}
+		}, []string{"hv-master-0 has a problem with TLS: the certificate expires at 13:00 #the-certificate-expires"}},
+		{"a certificate has expired", func(p []*Pod) {
+			p[replica].Server.Certificate, p[replica].Server.Unready = &Certificate{Expires: now, Problem: "the certificate expired at 12:00"}, "loading"
+		}, []string{"hv-replica-0 has a problem with TLS: the certificate expired at 12:00 #the-certificate-expires", "hv-replica-0 is not ready: loading #replicas-are-missing"}},
+		{"a replica lags, and is still ready", func(p []*Pod) { p[replica].Server.Replication.Lag = 40 },
+			[]string{"hv-replica-0 is 40s behind hv-master-0 #replicas-are-missing"}},
 		{"a user is missing", func(p []*Pod) { p[master].Server.Configuration.Users = []string{"app: no password"} }, []string{"hv-master-0 lacks users: app: no password #if-a-user-doesnt-work"}},
 		{"a restart is needed", func(p []*Pod) {
 			p[master].Server.Configuration.Pending = []string{"databases needs a restart of the pod"}
@@ -168,7 +184,7 @@ func TestJudge(t *testing.T) {
 			r.Judge(now)
 			var got []string
 			for _, p := range r.Problems {
-				require.NotEmpty(t, p.Fix)
+				require.NotEmpty(t, p.Fixes)
 				_, anchor, _ := strings.Cut(p.Runbook, "#")
 				got = append(got, p.Where+" "+p.What+" #"+anchor)
 			}
@@ -182,8 +198,34 @@ func TestFixesCanBeCopied(t *testing.T) {
 	r.Pods[1].Server, r.Pods[1].Down = nil, "CrashLoopBackOff"
 	r.Pods[2].Server, r.Pods[2].Down, r.Pods[2].upgrading = nil, "ErrImagePull", true
 	r.Judge(now)
-	require.Equal(t, "kubectl -n shop logs hv-replica-0 --tail=50 -c valkey", r.Problems[0].Fix)
-	require.Equal(t, "correct the values and upgrade again, or go back: helm -n shop rollback hv", r.Problems[1].Fix)
+	require.Equal(t, "kubectl -n shop logs hv-replica-0 --tail=50 -c valkey", r.Problems[0].Fixes[0])
+	require.Equal(t, "correct the values and upgrade again, or go back: helm -n shop rollback hv", r.Problems[1].Fixes[0])
+}
+
+// Pods with the same problem share one entry, which has the fix for each of them.
+func TestEachPodHasItsFix(t *testing.T) {
+	fixes := func(harm func(p *Pod)) (lines []string) {
+		r := healthy(t)
+		harm(r.Pods[1])
+		harm(r.Pods[2])
+		r.Judge(now)
+		require.Len(t, r.Problems, 1)
+		var text strings.Builder
+		require.NoError(t, r.Text(&text))
+		for line := range strings.Lines(text.String()) {
+			if fix, ok := strings.CutPrefix(line, "  fix: "); ok {
+				lines = append(lines, strings.TrimSpace(fix))
+			}
+		}
+		return lines
+	}
+	require.Equal(t, []string{"kubectl -n shop logs hv-replica-0 --tail=50 -c valkey", "kubectl -n shop logs hv-replica-1 --tail=50 -c valkey"},
+		fixes(func(p *Pod) { p.Server, p.Down = nil, "CrashLoopBackOff" }))
+	full := &Usage{Used: 7 << 30, Size: 8 << 30}
+	require.Equal(t, []string{"helm -n shop valkey resize hv 16Gi --component replica"},
+		fixes(func(p *Pod) { p.Server.Data.Usage, p.claimed = full, 8<<30 }))
+	require.Equal(t, []string{"enlarge its claim: kubectl -n shop describe pvc hv-replica-0", "enlarge its claim: kubectl -n shop describe pvc hv-replica-1"},
+		fixes(func(p *Pod) { p.Server.Data.Usage, p.claims = full, []string{p.Name} }))
 }
 
 func TestHistory(t *testing.T) {
@@ -217,19 +259,31 @@ func TestReadLog(t *testing.T) {
 	}
 }
 
-// Only the last backup counts.
-func TestFailedBackups(t *testing.T) {
+func TestBackups(t *testing.T) {
 	pod := func(name, day, phase string) string {
-		return `{"kind":"Pod","metadata":{"name":"` + name + `","creationTimestamp":"2026-06-` + day + `T00:00:00Z","labels":{"app.kubernetes.io/component":"backup"}},` +
+		return `{"kind":"Pod","metadata":{"name":"` + name + `","creationTimestamp":"2026-05-` + day + `T00:00:00Z"},"spec":{"containers":[{"name":"backup"}]},` +
 			`"status":{"phase":"` + phase + `","containerStatuses":[{"name":"backup","state":{"terminated":{"reason":"Error","message":"copying\nentrypoint: no such bucket\n"}}}]}}`
 	}
-	failed := func(pods ...string) []Backup {
-		objects, err := manifest.Parse([]byte(`{"kind":"List","items":[` + strings.Join(pods, ",") + `]}`))
+	problems := func(state string, pods ...string) (found string) {
+		cronJob := `{"kind":"CronJob","metadata":{"name":"hv-backup","labels":{"app.kubernetes.io/component":"backup"}},` + state + `}`
+		objects, err := manifest.Parse([]byte(`{"kind":"List","items":[` + strings.Join(append(pods, cronJob), ",") + `]}`))
 		require.NoError(t, err)
-		return failedBackups(objects)
+		r := healthy(t)
+		r.Backups = backupsOf(objects)
+		r.Judge(now)
+		for _, p := range r.Problems {
+			found += p.Where + " " + p.What
+		}
+		return found
 	}
-	require.Empty(t, failed(pod("a", "01", "Failed"), pod("b", "02", "Succeeded")))
-	require.Equal(t, []Backup{{"b", "entrypoint: no such bucket"}}, failed(pod("a", "01", "Succeeded"), pod("b", "02", "Failed"), pod("c", "03", "Running")))
+	const weekly = `"status":{"lastScheduleTime":"2026-05-26T03:00:00Z","lastSuccessfulTime":"2026-05-26T03:01:00Z"}`
+	require.Empty(t, problems(`"status":{}`), "none was due yet")
+	require.Empty(t, problems(`"status":{"lastScheduleTime":"2026-06-01T11:00:00Z"}`), "the first one runs")
+	require.Empty(t, problems(weekly, pod("a", "01", "Failed"), pod("b", "02", "Succeeded")), "only the last one counts")
+	require.Equal(t, "b could not make a backup: entrypoint: no such bucket", problems(weekly, pod("a", "01", "Succeeded"), pod("b", "02", "Failed"), pod("c", "03", "Running")))
+	require.Equal(t, "hv-backup is late: the backup that was due 9h ago is not complete",
+		problems(`"status":{"lastScheduleTime":"2026-06-01T03:00:00Z","lastSuccessfulTime":"2026-05-31T03:01:00Z"}`))
+	require.Equal(t, "hv-backup is suspended, and makes no backups", problems(`"spec":{"suspend":true},`+weekly))
 }
 
 // What Kubernetes says of pods that don't run.

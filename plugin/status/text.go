@@ -29,7 +29,10 @@ func (r *Release) Text(w io.Writer) error {
 		if len(p.Also) > 0 {
 			fmt.Fprintf(w, "  also: %s\n", strings.Join(p.Also, ", "))
 		}
-		fmt.Fprintf(w, "  fix: %s\n  see: %s\n\n", p.Fix, p.Runbook)
+		for _, fix := range p.Fixes {
+			fmt.Fprintf(w, "  fix: %s\n", fix)
+		}
+		fmt.Fprintf(w, "  see: %s\n\n", p.Runbook)
 	}
 	rows := [][]string{headings}
 	for _, p := range r.Pods {
@@ -51,6 +54,11 @@ func (r *Release) Text(w io.Writer) error {
 	}
 	if err := r.changed(w); err != nil {
 		return err
+	}
+	for _, b := range r.Backups {
+		if !b.LastGood.IsZero() {
+			fmt.Fprintf(w, "\nlast backup by %s: %s ago\n", b.CronJob, age(r.now.Sub(b.LastGood)))
+		}
 	}
 	recent := slices.DeleteFunc(slices.Clone(r.History), func(c Change) bool { return r.now.Sub(time.Unix(c.Time, 0)) > changesFor })
 	if len(recent) > 0 {
