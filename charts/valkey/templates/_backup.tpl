@@ -48,9 +48,7 @@ BACKUP_SECRET_DIR: /run/secrets/backup
 
 {{- define "valkey.storeMount" -}}
 {{- if (include "valkey.store" . | fromJson).existingSecret -}}
-- name: backup-credentials
-  mountPath: /run/secrets/backup
-  readOnly: true
+- {name: backup-credentials, mountPath: /run/secrets/backup, readOnly: true}
 {{- end -}}
 {{- end -}}
 
@@ -65,9 +63,7 @@ BACKUP_SECRET_DIR: /run/secrets/backup
 
 {{- define "valkey.backupMounts" -}}
 {{- if ne .Values.architecture "standalone" }}
-- name: topology
-  mountPath: /etc/valkey/topology
-  readOnly: true
+- {name: topology, mountPath: /etc/valkey/topology, readOnly: true}
 {{- end }}
 {{ include "valkey.storeMount" . }}
 {{- end -}}

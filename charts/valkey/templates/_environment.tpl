@@ -43,18 +43,11 @@ TLS_PORT: "6390"
 {{/* valkey.variables: settings → a container's `env`, sorted, without those that are empty or the default */}}
 {{- define "valkey.variables" -}}
 {{- $defaults := include "valkey.defaultSettings" . | fromYaml -}}
-- name: ENTRYPOINT_POD_NAME
-  valueFrom:
-    fieldRef:
-      fieldPath: metadata.name
-- name: ENTRYPOINT_POD_IP
-  valueFrom:
-    fieldRef:
-      fieldPath: status.podIP
+- {name: ENTRYPOINT_POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+- {name: ENTRYPOINT_POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
 {{- range $name, $value := fromYaml . }}
 {{- if and $value (ne $value (get $defaults $name)) }}
-- name: ENTRYPOINT_{{ $name }}
-  value: {{ quote $value }}
+- {name: ENTRYPOINT_{{ $name }}, value: {{ quote $value }}}
 {{- end }}
 {{- end }}
 {{- end -}}

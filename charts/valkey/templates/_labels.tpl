@@ -57,9 +57,7 @@ Service's kind of selector does not do. A role without pods may be among them.
 matchLabels:
   {{- include "valkey.selectorLabels" .root | nindent 2 }}
 matchExpressions:
-  - key: app.kubernetes.io/component
-    operator: In
-    values: [{{ join ", " .roles }}]
+  - {key: app.kubernetes.io/component, operator: In, values: [{{ join ", " .roles }}]}
 {{- end -}}
 
 {{/*

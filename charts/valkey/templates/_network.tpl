@@ -18,8 +18,7 @@ podSelector:
 - ports:
     {{- range $port := list 53 5353 8053 }}
     {{- range list "UDP" "TCP" }}
-    - port: {{ $port }}
-      protocol: {{ . }}
+    - {port: {{ $port }}, protocol: {{ . }}}
     {{- end }}
     {{- end }}
 {{- end -}}

@@ -66,8 +66,7 @@ spec:
         {{- toYaml . | nindent 8 }}
       {{- end }}
       volumeMounts:
-        - name: entrypoint
-          mountPath: /opt/entrypoint
+        - {name: entrypoint, mountPath: /opt/entrypoint}
     {{- with $values.initContainers }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
@@ -96,30 +95,18 @@ spec:
         {{- end }}
       {{- end }}
       ports:
-        - name: {{ include "valkey.portName" . }}
-          containerPort: {{ include "valkey.portNumber" . }}
-          protocol: TCP
+        - {name: {{ include "valkey.portName" . }}, containerPort: {{ include "valkey.portNumber" . }}, protocol: TCP}
         {{- if include "valkey.tls" $root }}
-        - name: {{ include "valkey.portName" . }}-tls
-          containerPort: {{ include "valkey.tlsPort" . }}
-          protocol: TCP
+        - {name: {{ include "valkey.portName" . }}-tls, containerPort: {{ include "valkey.tlsPort" . }}, protocol: TCP}
         {{- end }}
         {{- if eq .role "cluster" }}
-        - name: bus
-          containerPort: {{ include "valkey.busPort" $root }}
-          protocol: TCP
+        - {name: bus, containerPort: {{ include "valkey.busPort" $root }}, protocol: TCP}
         {{- end }}
         {{- if include "valkey.writeEndpoint" . }}
-        - name: proxy
-          containerPort: {{ include "valkey.proxyPort" $root }}
-          protocol: TCP
+        - {name: proxy, containerPort: {{ include "valkey.proxyPort" $root }}, protocol: TCP}
         {{- end }}
-        - name: http
-          containerPort: {{ int $root.Values.containerPorts.http }}
-          protocol: TCP
-        - name: control
-          containerPort: {{ int $root.Values.containerPorts.control }}
-          protocol: TCP
+        - {name: http, containerPort: {{ int $root.Values.containerPorts.http }}, protocol: TCP}
+        - {name: control, containerPort: {{ int $root.Values.containerPorts.control }}, protocol: TCP}
       {{- range $kind, $path := dict "startup" "/startup" "liveness" "/live" "readiness" "/ready" }}
       {{- with include "valkey.probe" (dict "kind" $kind "path" $path "values" $values) }}
       {{- . | nindent 6 }}
@@ -135,48 +122,28 @@ spec:
         {{- toYaml . | nindent 8 }}
       {{- end }}
       volumeMounts:
-        - name: entrypoint
-          mountPath: /opt/entrypoint
-          readOnly: true
-        - name: data
-          mountPath: /data
-        - name: run
-          mountPath: /run/valkey
+        - {name: entrypoint, mountPath: /opt/entrypoint, readOnly: true}
+        - {name: data, mountPath: /data}
+        - {name: run, mountPath: /run/valkey}
         {{- if not $sentinel }}
-        - name: location
-          mountPath: /etc/valkey/location
-          readOnly: true
-        - name: configuration
-          mountPath: /etc/valkey/configuration
-          readOnly: true
+        - {name: location, mountPath: /etc/valkey/location, readOnly: true}
+        - {name: configuration, mountPath: /etc/valkey/configuration, readOnly: true}
         {{- end }}
         {{- if ne $root.Values.architecture "standalone" }}
-        - name: topology
-          mountPath: /etc/valkey/topology
-          readOnly: true
+        - {name: topology, mountPath: /etc/valkey/topology, readOnly: true}
         {{- end }}
-        - name: secrets
-          mountPath: /run/secrets/valkey
-          readOnly: true
+        - {name: secrets, mountPath: /run/secrets/valkey, readOnly: true}
         {{- if $root.Values.auth.enabled }}
-        - name: users
-          mountPath: /run/secrets/users
-          readOnly: true
+        - {name: users, mountPath: /run/secrets/users, readOnly: true}
         {{- end }}
         {{- if and (include "valkey.follows" .) (include "valkey.externalSecret" $root) }}
-        - name: external-password
-          mountPath: /run/secrets/external
-          readOnly: true
+        - {name: external-password, mountPath: /run/secrets/external, readOnly: true}
         {{- end }}
         {{- if include "valkey.tls" $root }}
-        - name: certificate
-          mountPath: /run/secrets/tls
-          readOnly: true
+        - {name: certificate, mountPath: /run/secrets/tls, readOnly: true}
         {{- end }}
         {{- if and (include "valkey.follows" .) (include "valkey.externalTlsSecret" $root) }}
-        - name: external-certificate
-          mountPath: /run/secrets/external-tls
-          readOnly: true
+        - {name: external-certificate, mountPath: /run/secrets/external-tls, readOnly: true}
         {{- end }}
         {{- if and (not $sentinel) ($root.Values.restore | default dict).from }}
         {{- with include "valkey.storeMount" $root }}

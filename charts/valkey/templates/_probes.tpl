@@ -7,9 +7,7 @@
   {{- toYaml $custom | nindent 2 }}
 {{- else if $probe.enabled -}}
 {{ .kind }}Probe:
-  httpGet:
-    path: {{ .path }}
-    port: http
+  httpGet: {path: {{ .path }}, port: http}
   {{- toYaml (omit $probe "enabled") | nindent 2 }}
 {{- end -}}
 {{- end -}}

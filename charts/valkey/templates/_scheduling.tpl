@@ -60,12 +60,12 @@ over the nodes by their number: each node gets as many of the first pods, which 
 other. That is never a must: together with that for the shard, it could leave a pod no node.
 */}}
 {{- define "valkey.topologySpread" -}}
-{{- $selector := include "valkey.neighbours" . | fromYaml -}}
-{{- $constraints := list -}}
+{{- $selector := include "valkey.neighbours" . -}}
 {{- if .values.topologySpreadConstraints -}}
-{{- range .values.topologySpreadConstraints -}}
-{{- $constraints = append $constraints (merge (dict) . (dict "labelSelector" $selector)) -}}
-{{- end -}}
+topologySpreadConstraints:
+  {{- range .values.topologySpreadConstraints }}
+  {{- merge (dict) . (dict "labelSelector" ($selector | fromYaml)) | list | toYaml | nindent 2 }}
+  {{- end }}
 {{- else if .values.topologySpreadPreset -}}
 {{- $when := eq .values.topologySpreadPreset "hard" | ternary "DoNotSchedule" "ScheduleAnyway" -}}
 {{- $keys := list "topology.kubernetes.io/zone" "kubernetes.io/hostname" -}}
@@ -73,16 +73,22 @@ other. That is never a must: together with that for the shard, it could leave a 
 {{- /* Kubernetes takes one such constraint for each key, and a shard's pods avoid each other anyway. */ -}}
 {{- $keys = list "topology.kubernetes.io/zone" -}}
 {{- end -}}
-{{- range $keys -}}
-{{- $constraints = append $constraints (dict "maxSkew" 1 "topologyKey" . "whenUnsatisfiable" $when "labelSelector" $selector) -}}
-{{- end -}}
-{{- if eq .role "cluster" -}}
-{{- $release := dict "matchLabels" (include "valkey.roleSelectorLabels" (omit . "shard") | fromYaml) -}}
-{{- $constraints = append $constraints (dict "maxSkew" 1 "topologyKey" "kubernetes.io/hostname" "whenUnsatisfiable" "ScheduleAnyway" "labelSelector" $release "matchLabelKeys" (list "apps.kubernetes.io/pod-index")) -}}
-{{- end -}}
-{{- end -}}
-{{- with $constraints -}}
 topologySpreadConstraints:
-  {{- toYaml . | nindent 2 }}
+  {{- range $keys }}
+  - topologyKey: {{ . }}
+    maxSkew: 1
+    whenUnsatisfiable: {{ $when }}
+    labelSelector:
+      {{- $selector | nindent 6 }}
+  {{- end }}
+  {{- if eq .role "cluster" }}
+  - topologyKey: kubernetes.io/hostname
+    maxSkew: 1
+    whenUnsatisfiable: ScheduleAnyway
+    matchLabelKeys: [apps.kubernetes.io/pod-index]
+    labelSelector:
+      matchLabels:
+        {{- include "valkey.roleSelectorLabels" (omit . "shard") | nindent 8 }}
+  {{- end }}
 {{- end -}}
 {{- end -}}

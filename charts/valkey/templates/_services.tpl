@@ -100,10 +100,7 @@ ports:
     {{- end }}
     {{- end }}
   {{- if include "valkey.tls" .root }}
-  - name: {{ $tlsPort }}
-    port: {{ include "valkey.tlsPort" . }}
-    targetPort: {{ $proxy | ternary "proxy" $tlsPort }}
-    protocol: TCP
+  - {name: {{ $tlsPort }}, port: {{ include "valkey.tlsPort" . }}, targetPort: {{ $proxy | ternary "proxy" $tlsPort }}, protocol: TCP}
   {{- end }}
 {{- end -}}
 
@@ -126,28 +123,13 @@ publishNotReadyAddresses: true
 selector:
   {{- include "valkey.roleSelectorLabels" . | nindent 2 }}
 ports:
-  - name: {{ include "valkey.portName" . }}
-    port: {{ include "valkey.portNumber" . }}
-    targetPort: {{ include "valkey.portName" . }}
-    protocol: TCP
+  - {name: {{ include "valkey.portName" . }}, port: {{ include "valkey.portNumber" . }}, targetPort: {{ include "valkey.portName" . }}, protocol: TCP}
   {{- if include "valkey.tls" .root }}
-  - name: {{ include "valkey.portName" . }}-tls
-    port: {{ include "valkey.tlsPort" . }}
-    targetPort: {{ include "valkey.portName" . }}-tls
-    protocol: TCP
+  - {name: {{ include "valkey.portName" . }}-tls, port: {{ include "valkey.tlsPort" . }}, targetPort: {{ include "valkey.portName" . }}-tls, protocol: TCP}
   {{- end }}
-  - name: http
-    port: {{ int .root.Values.containerPorts.http }}
-    targetPort: http
-    protocol: TCP
-  - name: control
-    port: {{ int .root.Values.containerPorts.control }}
-    targetPort: control
-    protocol: TCP
+  - {name: http, port: {{ int .root.Values.containerPorts.http }}, targetPort: http, protocol: TCP}
+  - {name: control, port: {{ int .root.Values.containerPorts.control }}, targetPort: control, protocol: TCP}
   {{- if eq .role "cluster" }}
-  - name: bus
-    port: {{ include "valkey.busPort" .root }}
-    targetPort: bus
-    protocol: TCP
+  - {name: bus, port: {{ include "valkey.busPort" .root }}, targetPort: bus, protocol: TCP}
   {{- end }}
 {{- end -}}

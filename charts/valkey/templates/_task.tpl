@@ -65,12 +65,8 @@ volumes:
 {{- end -}}
 
 {{- define "valkey.clientMounts" -}}
-- name: secrets
-  mountPath: /run/secrets/valkey
-  readOnly: true
+- {name: secrets, mountPath: /run/secrets/valkey, readOnly: true}
 {{- if .tls }}
-- name: certificate
-  mountPath: /run/secrets/tls
-  readOnly: true
+- {name: certificate, mountPath: /run/secrets/tls, readOnly: true}
 {{- end }}
 {{- end -}}

@@ -5,33 +5,25 @@
 - name: entrypoint
   emptyDir: {}
 - name: run
-  emptyDir:
-    medium: Memory
-    sizeLimit: 16Mi
+  emptyDir: {medium: Memory, sizeLimit: 16Mi}
 {{- if ne .role "sentinel" }}
 - name: location
-  secret:
-    secretName: {{ include "valkey.locationName" $root | quote }}
-    optional: true
+  secret: {secretName: {{ include "valkey.locationName" $root | quote }}, optional: true}
 - name: configuration
   projected:
     sources:
-      - configMap:
-          name: {{ include "valkey.configMapName" $root | quote }}
+      - configMap: {name: {{ include "valkey.configMapName" $root | quote }}}
       {{- range include "valkey.configurations" . | fromJsonArray }}
       {{- if .existing }}
       - {{ .kind }}:
           name: {{ tpl .existing $root | quote }}
-          items:
-            - key: valkey.conf
-              path: {{ .file }}
+          items: [{key: valkey.conf, path: {{ .file }}}]
       {{- end }}
       {{- end }}
 {{- end }}
 {{- if ne $root.Values.architecture "standalone" }}
 - name: topology
-  configMap:
-    name: {{ include "valkey.topologyName" $root | quote }}
+  configMap: {name: {{ include "valkey.topologyName" $root | quote }}}
 {{- end }}
 {{ include "valkey.secretsVolume" (dict "root" $root "password" $root.Values.auth.enabled) }}
 {{- if $root.Values.auth.enabled }}
@@ -41,9 +33,7 @@
       - secret:
           name: {{ include "valkey.usersSecretName" $root | quote }}
           optional: true
-          items:
-            - key: users.acl
-              path: values/users.acl
+          items: [{key: users.acl, path: values/users.acl}]
       {{- with ($root.Values.auth.acl | default dict).existingSecret }}
       - secret:
           name: {{ tpl . $root | quote }}
@@ -53,9 +43,7 @@
 - name: external-password
   secret:
     secretName: {{ include "valkey.externalSecret" $root | quote }}
-    items:
-      - key: {{ include "valkey.externalSecretKey" $root | quote }}
-        path: password
+    items: [{key: {{ include "valkey.externalSecretKey" $root | quote }}, path: password}]
 {{- end }}
 {{- if include "valkey.tls" $root }}
 - name: certificate
@@ -96,15 +84,11 @@
     sources:
       - secret:
           name: {{ include "valkey.keySecretName" .root | quote }}
-          items:
-            - key: token
-              path: key
+          items: [{key: token, path: key}]
       {{- if .password }}
       - secret:
           name: {{ include "valkey.secretName" .root | quote }}
-          items:
-            - key: {{ include "valkey.secretKey" .root | quote }}
-              path: password
+          items: [{key: {{ include "valkey.secretKey" .root | quote }}, path: password}]
       {{- end }}
 {{- end -}}
 

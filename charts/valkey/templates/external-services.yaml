@@ -37,16 +37,10 @@ spec:
     {{- include "valkey.roleSelectorLabels" $set | nindent 4 }}
   ports:
     {{- if not (include "valkey.tlsOnly" $) }}
-    - name: valkey
-      port: {{ int $.Values.containerPorts.valkey }}
-      targetPort: valkey
-      protocol: TCP
+    - {name: valkey, port: {{ int $.Values.containerPorts.valkey }}, targetPort: valkey, protocol: TCP}
     {{- end }}
     {{- if include "valkey.tls" $ }}
-    - name: valkey-tls
-      port: {{ include "valkey.tlsPort" (dict "root" $ "role" $role) }}
-      targetPort: valkey-tls
-      protocol: TCP
+    - {name: valkey-tls, port: {{ include "valkey.tlsPort" (dict "root" $ "role" $role) }}, targetPort: valkey-tls, protocol: TCP}
     {{- end }}
 {{- end }}
 {{- end }}

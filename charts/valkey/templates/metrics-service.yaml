@@ -11,8 +11,5 @@ spec:
   selector:
     {{- include "valkey.selectorLabels" . | nindent 4 }}
   ports:
-    - name: http
-      port: {{ int .Values.metrics.service.ports.http }}
-      targetPort: http
-      protocol: TCP
+    - {name: http, port: {{ int .Values.metrics.service.ports.http }}, targetPort: http, protocol: TCP}
 {{- end }}

@@ -19,25 +19,19 @@ metadata:
 spec:
   podSelector:
     {{- $pods | nindent 4 }}
-  policyTypes:
-    - Ingress
-    - Egress
+  policyTypes: [Ingress, Egress]
   ingress:
     # Clients, and replication
     - ports:
-        - port: {{ int .Values.containerPorts.valkey }}
-          protocol: TCP
+        - {port: {{ int .Values.containerPorts.valkey }}, protocol: TCP}
         {{- if eq (include "valkey.routing" .) "proxy" }}
-        - port: {{ include "valkey.proxyPort" . }}
-          protocol: TCP
+        - {port: {{ include "valkey.proxyPort" . }}, protocol: TCP}
         {{- end }}
         {{- if include "valkey.sentinel" . }}
-        - port: {{ include "valkey.sentinelPort" . }}
-          protocol: TCP
+        - {port: {{ include "valkey.sentinelPort" . }}, protocol: TCP}
         {{- end }}
         {{- range concat $tlsPorts $tunnels }}
-        - port: {{ . }}
-          protocol: TCP
+        - {port: {{ . }}, protocol: TCP}
         {{- end }}
       {{- if not $policy.allowExternal }}
       from:
@@ -53,8 +47,7 @@ spec:
     # The pods ask each other
     - ports:
         {{- range $own }}
-        - port: {{ . }}
-          protocol: TCP
+        - {port: {{ . }}, protocol: TCP}
         {{- end }}
       from:
         - podSelector:
@@ -71,8 +64,7 @@ spec:
         {{- end }}
     # Metrics
     - ports:
-        - port: {{ int .Values.containerPorts.http }}
-          protocol: TCP
+        - {port: {{ int .Values.containerPorts.http }}, protocol: TCP}
       {{- if not (and .Values.metrics.enabled $policy.metrics.allowExternal) }}
       from:
         - podSelector:
@@ -98,19 +90,15 @@ spec:
     {{- include "valkey.nameEgress" . | nindent 4 }}
     # Each other
     - ports:
-        - port: {{ int .Values.containerPorts.valkey }}
-          protocol: TCP
+        - {port: {{ int .Values.containerPorts.valkey }}, protocol: TCP}
         {{- range $own }}
-        - port: {{ . }}
-          protocol: TCP
+        - {port: {{ . }}, protocol: TCP}
         {{- end }}
         {{- if include "valkey.sentinel" . }}
-        - port: {{ include "valkey.sentinelPort" . }}
-          protocol: TCP
+        - {port: {{ include "valkey.sentinelPort" . }}, protocol: TCP}
         {{- end }}
         {{- range concat $tlsPorts $tunnels }}
-        - port: {{ . }}
-          protocol: TCP
+        - {port: {{ . }}, protocol: TCP}
         {{- end }}
       to:
         - podSelector:
@@ -118,14 +106,12 @@ spec:
     {{- if include "valkey.external" . }}
     # The server whose data this release takes over
     - ports:
-        - port: {{ .Values.externalMaster.port | default 6379 | int }}
-          protocol: TCP
+        - {port: {{ .Values.externalMaster.port | default 6379 | int }}, protocol: TCP}
     {{- end }}
     {{- if (.Values.restore | default dict).from }}
     # The bucket with the backup to begin with
     - ports:
-        - port: {{ include "valkey.storePort" . }}
-          protocol: TCP
+        - {port: {{ include "valkey.storePort" . }}, protocol: TCP}
     {{- end }}
     {{- with $policy.extraEgress }}
     {{- toYaml . | nindent 4 }}

@@ -11,12 +11,8 @@ spec:
       app.kubernetes.io/instance: {{ .Release.Name | quote }}
       helm-valkey.github.io/fullname: {{ include "valkey.fullname" . | quote }}
     matchExpressions:
-      - key: app.kubernetes.io/component
-        operator: In
-        values: [backup, shrink, test]
-  policyTypes:
-    - Ingress
-    - Egress
+      - {key: app.kubernetes.io/component, operator: In, values: [backup, shrink, test]}
+  policyTypes: [Ingress, Egress]
   egress:
     {{- if $policy.allowExternalEgress }}
     - {}
@@ -30,8 +26,7 @@ spec:
     {{- if (.Values.backup | default dict).enabled }}
     # The bucket
     - ports:
-        - port: {{ include "valkey.storePort" . }}
-          protocol: TCP
+        - {port: {{ include "valkey.storePort" . }}, protocol: TCP}
     {{- end }}
     {{- with $policy.extraEgress }}
     {{- toYaml . | nindent 4 }}

@@ -19,23 +19,15 @@ spec:
       app.kubernetes.io/name: "valkey"
       helm-valkey.github.io/fullname: "rel-valkey"
     matchExpressions:
-      - key: app.kubernetes.io/component
-        operator: In
-        values: [cluster, master, replica, sentinel]
-  policyTypes:
-    - Ingress
-    - Egress
+      - {key: app.kubernetes.io/component, operator: In, values: [cluster, master, replica, sentinel]}
+  policyTypes: [Ingress, Egress]
   ingress:
     # Clients, and replication
     - ports:
-        - port: 6379
-          protocol: TCP
-        - port: 6380
-          protocol: TCP
-        - port: 4143
-          protocol: TCP
-        - port: 15008
-          protocol: TCP
+        - {port: 6379, protocol: TCP}
+        - {port: 6380, protocol: TCP}
+        - {port: 4143, protocol: TCP}
+        - {port: 15008, protocol: TCP}
       from:
         - podSelector:
             matchLabels:
@@ -43,9 +35,7 @@ spec:
               app.kubernetes.io/name: "valkey"
               helm-valkey.github.io/fullname: "rel-valkey"
             matchExpressions:
-              - key: app.kubernetes.io/component
-                operator: In
-                values: [cluster, master, replica, sentinel]
+              - {key: app.kubernetes.io/component, operator: In, values: [cluster, master, replica, sentinel]}
         - podSelector:
             matchLabels:
               "rel-valkey-client": "true"
@@ -57,10 +47,8 @@ spec:
               cache: "true"
     # The pods ask each other
     - ports:
-        - port: 9122
-          protocol: TCP
-        - port: 16379
-          protocol: TCP
+        - {port: 9122, protocol: TCP}
+        - {port: 16379, protocol: TCP}
       from:
         - podSelector:
             matchLabels:
@@ -68,13 +56,10 @@ spec:
               app.kubernetes.io/name: "valkey"
               helm-valkey.github.io/fullname: "rel-valkey"
             matchExpressions:
-              - key: app.kubernetes.io/component
-                operator: In
-                values: [cluster, master, replica, sentinel]
+              - {key: app.kubernetes.io/component, operator: In, values: [cluster, master, replica, sentinel]}
     # Metrics
     - ports:
-        - port: 9121
-          protocol: TCP
+        - {port: 9121, protocol: TCP}
       from:
         - podSelector:
             matchLabels:
@@ -82,9 +67,7 @@ spec:
               app.kubernetes.io/name: "valkey"
               helm-valkey.github.io/fullname: "rel-valkey"
             matchExpressions:
-              - key: app.kubernetes.io/component
-                operator: In
-                values: [cluster, master, replica, sentinel]
+              - {key: app.kubernetes.io/component, operator: In, values: [cluster, master, replica, sentinel]}
         # The kubelet's probes: with Istio's ambient mode they come from these addresses
         - ipBlock:
             cidr: 169.254.7.127/32
@@ -102,30 +85,19 @@ spec:
   egress:
     # Names
     - ports:
-        - port: 53
-          protocol: UDP
-        - port: 53
-          protocol: TCP
-        - port: 5353
-          protocol: UDP
-        - port: 5353
-          protocol: TCP
-        - port: 8053
-          protocol: UDP
-        - port: 8053
-          protocol: TCP
+        - {port: 53, protocol: UDP}
+        - {port: 53, protocol: TCP}
+        - {port: 5353, protocol: UDP}
+        - {port: 5353, protocol: TCP}
+        - {port: 8053, protocol: UDP}
+        - {port: 8053, protocol: TCP}
     # Each other
     - ports:
-        - port: 6379
-          protocol: TCP
-        - port: 9122
-          protocol: TCP
-        - port: 16379
-          protocol: TCP
-        - port: 4143
-          protocol: TCP
-        - port: 15008
-          protocol: TCP
+        - {port: 6379, protocol: TCP}
+        - {port: 9122, protocol: TCP}
+        - {port: 16379, protocol: TCP}
+        - {port: 4143, protocol: TCP}
+        - {port: 15008, protocol: TCP}
       to:
         - podSelector:
             matchLabels:
@@ -133,9 +105,7 @@ spec:
               app.kubernetes.io/name: "valkey"
               helm-valkey.github.io/fullname: "rel-valkey"
             matchExpressions:
-              - key: app.kubernetes.io/component
-                operator: In
-                values: [cluster, master, replica, sentinel]
+              - {key: app.kubernetes.io/component, operator: In, values: [cluster, master, replica, sentinel]}
     - to:
       - ipBlock:
           cidr: 10.0.0.0/8
@@ -159,27 +129,17 @@ spec:
       app.kubernetes.io/instance: "rel"
       helm-valkey.github.io/fullname: "rel-valkey"
     matchExpressions:
-      - key: app.kubernetes.io/component
-        operator: In
-        values: [backup, shrink, test]
-  policyTypes:
-    - Ingress
-    - Egress
+      - {key: app.kubernetes.io/component, operator: In, values: [backup, shrink, test]}
+  policyTypes: [Ingress, Egress]
   egress:
     # Names
     - ports:
-        - port: 53
-          protocol: UDP
-        - port: 53
-          protocol: TCP
-        - port: 5353
-          protocol: UDP
-        - port: 5353
-          protocol: TCP
-        - port: 8053
-          protocol: UDP
-        - port: 8053
-          protocol: TCP
+        - {port: 53, protocol: UDP}
+        - {port: 53, protocol: TCP}
+        - {port: 5353, protocol: UDP}
+        - {port: 5353, protocol: TCP}
+        - {port: 8053, protocol: UDP}
+        - {port: 8053, protocol: TCP}
     # The release's pods
     - to:
         - podSelector:
@@ -369,7 +329,13 @@ data:
       "editable": true,
       "refresh": "30s",
       "time": {"from": "now-3h", "to": "now"},
-      "annotations": {"list": []},
+      "annotations": {"list": [
+        {
+          "name": "Failovers", "enable": true, "iconColor": "red", "datasource": {"type": "prometheus", "uid": "${datasource}"},
+          "expr": "increase(valkey_failovers_total{namespace='space',pod=~'rel-valkey-(master|replica|sentinel|shard-[0-9]+)-[0-9]+'}[2m]) > 0", "step": "1m",
+          "titleFormat": "Failover", "textFormat": "{{pod}} became master. helm valkey history says why."
+        }
+      ]},
       "links": [
         {
           "type": "dashboards", "title": "Other releases", "tags": ["valkey"], "asDropdown": true, "keepTime": true,
@@ -521,7 +487,7 @@ data:
           "datasource": {"type": "prometheus", "uid": "${datasource}"}, "gridPos": {"x": 0, "y": 33, "w": 8, "h": 8},
           "fieldConfig": {"defaults": {"unit": "s"}},
           "targets": [
-            {"refId": "A", "expr": "valkey_replica_lag_seconds{namespace='space',pod=~'rel-valkey-(master|replica|sentinel|shard-[0-9]+)-[0-9]+'}", "legendFormat": "{{replica}}"}
+            {"refId": "A", "expr": "valkey_master_lag_seconds{namespace='space',pod=~'rel-valkey-(master|replica|sentinel|shard-[0-9]+)-[0-9]+'}", "legendFormat": "{{pod}}"}
           ]
         },
         {
@@ -539,6 +505,39 @@ data:
           "targets": [
             {"refId": "A", "expr": "rate(valkey_net_input_bytes_total{namespace='space',pod=~'rel-valkey-(master|replica|sentinel|shard-[0-9]+)-[0-9]+'}[$__rate_interval])", "legendFormat": "{{pod}}, in"},
             {"refId": "B", "expr": "rate(valkey_net_output_bytes_total{namespace='space',pod=~'rel-valkey-(master|replica|sentinel|shard-[0-9]+)-[0-9]+'}[$__rate_interval])", "legendFormat": "{{pod}}, out"}
+          ]
+        },
+        {
+          "id": 20, "type": "timeseries", "title": "Slow commands",
+          "description": "Slower than slowlog-log-slower-than, 10 ms by default. SLOWLOG GET shows them.",
+          "datasource": {"type": "prometheus", "uid": "${datasource}"}, "gridPos": {"x": 0, "y": 41, "w": 6, "h": 8},
+          "fieldConfig": {"defaults": {"unit": "ops"}},
+          "targets": [
+            {"refId": "A", "expr": "rate(valkey_slow_commands_total{namespace='space',pod=~'rel-valkey-(master|replica|sentinel|shard-[0-9]+)-[0-9]+'}[$__rate_interval])", "legendFormat": "{{pod}}"}
+          ]
+        },
+        {
+          "id": 21, "type": "timeseries", "title": "Volumes",
+          "datasource": {"type": "prometheus", "uid": "${datasource}"}, "gridPos": {"x": 6, "y": 41, "w": 6, "h": 8},
+          "fieldConfig": {"defaults": {"unit": "percentunit", "min": 0, "max": 1}},
+          "targets": [
+            {"refId": "A", "expr": "valkey_volume_used_bytes{namespace='space',pod=~'rel-valkey-(master|replica|sentinel|shard-[0-9]+)-[0-9]+'} / valkey_volume_size_bytes{namespace='space',pod=~'rel-valkey-(master|replica|sentinel|shard-[0-9]+)-[0-9]+'}", "legendFormat": "{{pod}}"}
+          ]
+        },
+        {
+          "id": 22, "type": "timeseries", "title": "Age of the last backup",
+          "datasource": {"type": "prometheus", "uid": "${datasource}"}, "gridPos": {"x": 12, "y": 41, "w": 6, "h": 8},
+          "fieldConfig": {"defaults": {"unit": "s", "min": 0, "noValue": "no backup"}},
+          "targets": [
+            {"refId": "A", "expr": "time() - max(valkey_backup_last_success_timestamp_seconds{namespace='space',pod=~'rel-valkey-(master|replica|sentinel|shard-[0-9]+)-[0-9]+'} > 0)", "legendFormat": "backup"}
+          ]
+        },
+        {
+          "id": 23, "type": "timeseries", "title": "Certificates expire in",
+          "datasource": {"type": "prometheus", "uid": "${datasource}"}, "gridPos": {"x": 18, "y": 41, "w": 6, "h": 8},
+          "fieldConfig": {"defaults": {"unit": "s", "noValue": "no TLS"}},
+          "targets": [
+            {"refId": "A", "expr": "valkey_certificate_expiry_seconds{namespace='space',pod=~'rel-valkey-(master|replica|sentinel|shard-[0-9]+)-[0-9]+'}", "legendFormat": "{{pod}}"}
           ]
         }
       ]
@@ -587,18 +586,9 @@ spec:
     app.kubernetes.io/name: "valkey"
     helm-valkey.github.io/fullname: "rel-valkey"
   ports:
-    - name: valkey
-      port: 6379
-      targetPort: valkey
-      protocol: TCP
-    - name: http
-      port: 9121
-      targetPort: http
-      protocol: TCP
-    - name: control
-      port: 9122
-      targetPort: control
-      protocol: TCP
+    - {name: valkey, port: 6379, targetPort: valkey, protocol: TCP}
+    - {name: http, port: 9121, targetPort: http, protocol: TCP}
+    - {name: control, port: 9122, targetPort: control, protocol: TCP}
 ---
 # Source: valkey/templates/master-service.yaml
 apiVersion: v1
@@ -650,10 +640,7 @@ spec:
     app.kubernetes.io/name: "valkey"
     helm-valkey.github.io/fullname: "rel-valkey"
   ports:
-    - name: http
-      port: 9100
-      targetPort: http
-      protocol: TCP
+    - {name: http, port: 9100, targetPort: http, protocol: TCP}
 ---
 # Source: valkey/templates/replica-headless-service.yaml
 apiVersion: v1
@@ -679,18 +666,9 @@ spec:
     app.kubernetes.io/name: "valkey"
     helm-valkey.github.io/fullname: "rel-valkey"
   ports:
-    - name: valkey
-      port: 6379
-      targetPort: valkey
-      protocol: TCP
-    - name: http
-      port: 9121
-      targetPort: http
-      protocol: TCP
-    - name: control
-      port: 9122
-      targetPort: control
-      protocol: TCP
+    - {name: valkey, port: 6379, targetPort: valkey, protocol: TCP}
+    - {name: http, port: 9121, targetPort: http, protocol: TCP}
+    - {name: control, port: 9122, targetPort: control, protocol: TCP}
 ---
 # Source: valkey/templates/replica-service.yaml
 apiVersion: v1
@@ -789,38 +767,28 @@ spec:
                     app.kubernetes.io/name: "valkey"
                     helm-valkey.github.io/fullname: "rel-valkey"
                   matchExpressions:
-                    - key: app.kubernetes.io/component
-                      operator: In
-                      values: [master, replica]
+                    - {key: app.kubernetes.io/component, operator: In, values: [master, replica]}
       topologySpreadConstraints:
-        - labelSelector:
-            matchExpressions:
-            - key: app.kubernetes.io/component
-              operator: In
-              values:
-              - master
-              - replica
-            matchLabels:
-              app.kubernetes.io/instance: rel
-              app.kubernetes.io/name: valkey
-              helm-valkey.github.io/fullname: rel-valkey
+        - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
-        - labelSelector:
-            matchExpressions:
-            - key: app.kubernetes.io/component
-              operator: In
-              values:
-              - master
-              - replica
+          labelSelector:
             matchLabels:
-              app.kubernetes.io/instance: rel
-              app.kubernetes.io/name: valkey
-              helm-valkey.github.io/fullname: rel-valkey
+              app.kubernetes.io/instance: "rel"
+              app.kubernetes.io/name: "valkey"
+              helm-valkey.github.io/fullname: "rel-valkey"
+            matchExpressions:
+              - {key: app.kubernetes.io/component, operator: In, values: [master, replica]}
+        - topologyKey: kubernetes.io/hostname
           maxSkew: 1
-          topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app.kubernetes.io/instance: "rel"
+              app.kubernetes.io/name: "valkey"
+              helm-valkey.github.io/fullname: "rel-valkey"
+            matchExpressions:
+              - {key: app.kubernetes.io/component, operator: In, values: [master, replica]}
       initContainers:
         - name: entrypoint
           image: "ghcr.io/helm-valkey/entrypoint:0.1.0"
@@ -843,8 +811,7 @@ spec:
               cpu: 10m
               memory: 16Mi
           volumeMounts:
-            - name: entrypoint
-              mountPath: /opt/entrypoint
+            - {name: entrypoint, mountPath: /opt/entrypoint}
       containers:
         - name: valkey
           image: "docker.io/valkey/valkey:9.1"
@@ -863,79 +830,42 @@ spec:
             seccompProfile:
               type: RuntimeDefault
           env:
-            - name: ENTRYPOINT_POD_NAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            - name: ENTRYPOINT_POD_IP
-              valueFrom:
-                fieldRef:
-                  fieldPath: status.podIP
-            - name: ENTRYPOINT_CLUSTER_ID
-              value: "space/rel-valkey"
-            - name: ENTRYPOINT_CONFIG_FILES
-              value: "/etc/valkey/configuration/common.conf,/etc/valkey/configuration/master.conf,/etc/valkey/configuration/secret.conf"
-            - name: ENTRYPOINT_DATA_VOLUME
-              value: "true"
-            - name: ENTRYPOINT_EXPORTER_NAMES
-              value: "true"
-            - name: ENTRYPOINT_FAILOVER
-              value: "true"
-            - name: ENTRYPOINT_GRACE_PERIOD
-              value: "600s"
-            - name: ENTRYPOINT_KEY_FILE
-              value: "/run/secrets/valkey/key"
-            - name: ENTRYPOINT_LOCATION_FILE
-              value: "/etc/valkey/location/rel-valkey-data-location"
-            - name: ENTRYPOINT_MASTER
-              value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PASSWORD_FILE
-              value: "/run/secrets/valkey/password"
-            - name: ENTRYPOINT_PEERS_FILE
-              value: "/etc/valkey/topology/peers"
-            - name: ENTRYPOINT_PEER_SERVICES
-              value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PERSISTENCE
-              value: "aof"
-            - name: ENTRYPOINT_PREVIOUS_SERVICES
-              value: "rel-valkey-cluster-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PROXY_ADDRESS
-              value: ":6380"
-            - name: ENTRYPOINT_ROLE
-              value: "master"
-            - name: ENTRYPOINT_USERS_FILES
-              value: "/run/secrets/users/values/users.acl,/run/secrets/users/more.acl"
+            - {name: ENTRYPOINT_POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            - {name: ENTRYPOINT_POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+            - {name: ENTRYPOINT_CLUSTER_ID, value: "space/rel-valkey"}
+            - {name: ENTRYPOINT_CONFIG_FILES, value: "/etc/valkey/configuration/common.conf,/etc/valkey/configuration/master.conf,/etc/valkey/configuration/secret.conf"}
+            - {name: ENTRYPOINT_DATA_VOLUME, value: "true"}
+            - {name: ENTRYPOINT_EXPORTER_NAMES, value: "true"}
+            - {name: ENTRYPOINT_FAILOVER, value: "true"}
+            - {name: ENTRYPOINT_GRACE_PERIOD, value: "600s"}
+            - {name: ENTRYPOINT_KEY_FILE, value: "/run/secrets/valkey/key"}
+            - {name: ENTRYPOINT_LOCATION_FILE, value: "/etc/valkey/location/rel-valkey-data-location"}
+            - {name: ENTRYPOINT_MASTER, value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PASSWORD_FILE, value: "/run/secrets/valkey/password"}
+            - {name: ENTRYPOINT_PEERS_FILE, value: "/etc/valkey/topology/peers"}
+            - {name: ENTRYPOINT_PEER_SERVICES, value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PERSISTENCE, value: "aof"}
+            - {name: ENTRYPOINT_PREVIOUS_SERVICES, value: "rel-valkey-cluster-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":6380"}
+            - {name: ENTRYPOINT_ROLE, value: "master"}
+            - {name: ENTRYPOINT_USERS_FILES, value: "/run/secrets/users/values/users.acl,/run/secrets/users/more.acl"}
           ports:
-            - name: valkey
-              containerPort: 6379
-              protocol: TCP
-            - name: proxy
-              containerPort: 6380
-              protocol: TCP
-            - name: http
-              containerPort: 9121
-              protocol: TCP
-            - name: control
-              containerPort: 9122
-              protocol: TCP
+            - {name: valkey, containerPort: 6379, protocol: TCP}
+            - {name: proxy, containerPort: 6380, protocol: TCP}
+            - {name: http, containerPort: 9121, protocol: TCP}
+            - {name: control, containerPort: 9122, protocol: TCP}
           livenessProbe:
-            httpGet:
-              path: /live
-              port: http
+            httpGet: {path: /live, port: http}
             failureThreshold: 3
             periodSeconds: 10
             timeoutSeconds: 5
           readinessProbe:
-            httpGet:
-              path: /ready
-              port: http
+            httpGet: {path: /ready, port: http}
             failureThreshold: 2
             periodSeconds: 1
             timeoutSeconds: 2
           startupProbe:
-            httpGet:
-              path: /startup
-              port: http
+            httpGet: {path: /startup, port: http}
             failureThreshold: 180
             periodSeconds: 2
             timeoutSeconds: 2
@@ -944,79 +874,49 @@ spec:
               cpu: 100m
               memory: 256Mi
           volumeMounts:
-            - name: entrypoint
-              mountPath: /opt/entrypoint
-              readOnly: true
-            - name: data
-              mountPath: /data
-            - name: run
-              mountPath: /run/valkey
-            - name: location
-              mountPath: /etc/valkey/location
-              readOnly: true
-            - name: configuration
-              mountPath: /etc/valkey/configuration
-              readOnly: true
-            - name: topology
-              mountPath: /etc/valkey/topology
-              readOnly: true
-            - name: secrets
-              mountPath: /run/secrets/valkey
-              readOnly: true
-            - name: users
-              mountPath: /run/secrets/users
-              readOnly: true
+            - {name: entrypoint, mountPath: /opt/entrypoint, readOnly: true}
+            - {name: data, mountPath: /data}
+            - {name: run, mountPath: /run/valkey}
+            - {name: location, mountPath: /etc/valkey/location, readOnly: true}
+            - {name: configuration, mountPath: /etc/valkey/configuration, readOnly: true}
+            - {name: topology, mountPath: /etc/valkey/topology, readOnly: true}
+            - {name: secrets, mountPath: /run/secrets/valkey, readOnly: true}
+            - {name: users, mountPath: /run/secrets/users, readOnly: true}
       volumes:
         - name: entrypoint
           emptyDir: {}
         - name: run
-          emptyDir:
-            medium: Memory
-            sizeLimit: 16Mi
+          emptyDir: {medium: Memory, sizeLimit: 16Mi}
         - name: location
-          secret:
-            secretName: "rel-valkey-data-location"
-            optional: true
+          secret: {secretName: "rel-valkey-data-location", optional: true}
         - name: configuration
           projected:
             sources:
-              - configMap:
-                  name: "rel-valkey-configuration"
+              - configMap: {name: "rel-valkey-configuration"}
               - configMap:
                   name: "common"
-                  items:
-                    - key: valkey.conf
-                      path: common.conf
+                  items: [{key: valkey.conf, path: common.conf}]
               - secret:
                   name: "acl"
-                  items:
-                    - key: valkey.conf
-                      path: secret.conf
+                  items: [{key: valkey.conf, path: secret.conf}]
         - name: topology
-          configMap:
-            name: "rel-valkey-topology"
+          configMap: {name: "rel-valkey-topology"}
         - name: secrets
           projected:
             sources:
               - secret:
                   name: "rel-valkey-key"
-                  items:
-                    - key: token
-                      path: key
+                  items: [{key: token, path: key}]
               - secret:
                   name: "rel-password"
-                  items:
-                    - key: "valkey-password"
-                      path: password
+                  items: [{key: "valkey-password", path: password}]
         - name: users
           projected:
             sources:
               - secret:
                   name: "rel-valkey-users"
                   optional: true
-                  items:
-                    - key: users.acl
-                      path: values/users.acl
+                  items: [{key: users.acl, path: values/users.acl}]
               - secret:
                   name: "rel-users"
   volumeClaimTemplates:
@@ -1106,38 +1006,28 @@ spec:
                     app.kubernetes.io/name: "valkey"
                     helm-valkey.github.io/fullname: "rel-valkey"
                   matchExpressions:
-                    - key: app.kubernetes.io/component
-                      operator: In
-                      values: [master, replica]
+                    - {key: app.kubernetes.io/component, operator: In, values: [master, replica]}
       topologySpreadConstraints:
-        - labelSelector:
-            matchExpressions:
-            - key: app.kubernetes.io/component
-              operator: In
-              values:
-              - master
-              - replica
-            matchLabels:
-              app.kubernetes.io/instance: rel
-              app.kubernetes.io/name: valkey
-              helm-valkey.github.io/fullname: rel-valkey
+        - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
-        - labelSelector:
-            matchExpressions:
-            - key: app.kubernetes.io/component
-              operator: In
-              values:
-              - master
-              - replica
+          labelSelector:
             matchLabels:
-              app.kubernetes.io/instance: rel
-              app.kubernetes.io/name: valkey
-              helm-valkey.github.io/fullname: rel-valkey
+              app.kubernetes.io/instance: "rel"
+              app.kubernetes.io/name: "valkey"
+              helm-valkey.github.io/fullname: "rel-valkey"
+            matchExpressions:
+              - {key: app.kubernetes.io/component, operator: In, values: [master, replica]}
+        - topologyKey: kubernetes.io/hostname
           maxSkew: 1
-          topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app.kubernetes.io/instance: "rel"
+              app.kubernetes.io/name: "valkey"
+              helm-valkey.github.io/fullname: "rel-valkey"
+            matchExpressions:
+              - {key: app.kubernetes.io/component, operator: In, values: [master, replica]}
       initContainers:
         - name: entrypoint
           image: "ghcr.io/helm-valkey/entrypoint:0.1.0"
@@ -1160,8 +1050,7 @@ spec:
               cpu: 10m
               memory: 16Mi
           volumeMounts:
-            - name: entrypoint
-              mountPath: /opt/entrypoint
+            - {name: entrypoint, mountPath: /opt/entrypoint}
       containers:
         - name: valkey
           image: "docker.io/valkey/valkey:9.1"
@@ -1180,77 +1069,41 @@ spec:
             seccompProfile:
               type: RuntimeDefault
           env:
-            - name: ENTRYPOINT_POD_NAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            - name: ENTRYPOINT_POD_IP
-              valueFrom:
-                fieldRef:
-                  fieldPath: status.podIP
-            - name: ENTRYPOINT_CLUSTER_ID
-              value: "space/rel-valkey"
-            - name: ENTRYPOINT_CONFIG_FILES
-              value: "/etc/valkey/configuration/common.conf,/etc/valkey/configuration/replica.conf,/etc/valkey/configuration/secret.conf"
-            - name: ENTRYPOINT_EXPORTER_NAMES
-              value: "true"
-            - name: ENTRYPOINT_FAILOVER
-              value: "true"
-            - name: ENTRYPOINT_GRACE_PERIOD
-              value: "600s"
-            - name: ENTRYPOINT_KEY_FILE
-              value: "/run/secrets/valkey/key"
-            - name: ENTRYPOINT_LOCATION_FILE
-              value: "/etc/valkey/location/rel-valkey-data-location"
-            - name: ENTRYPOINT_MASTER
-              value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PASSWORD_FILE
-              value: "/run/secrets/valkey/password"
-            - name: ENTRYPOINT_PEERS_FILE
-              value: "/etc/valkey/topology/peers"
-            - name: ENTRYPOINT_PEER_SERVICES
-              value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PERSISTENCE
-              value: "none"
-            - name: ENTRYPOINT_PREVIOUS_SERVICES
-              value: "rel-valkey-cluster-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PROXY_ADDRESS
-              value: ":6380"
-            - name: ENTRYPOINT_ROLE
-              value: "replica"
-            - name: ENTRYPOINT_USERS_FILES
-              value: "/run/secrets/users/values/users.acl,/run/secrets/users/more.acl"
+            - {name: ENTRYPOINT_POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            - {name: ENTRYPOINT_POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+            - {name: ENTRYPOINT_CLUSTER_ID, value: "space/rel-valkey"}
+            - {name: ENTRYPOINT_CONFIG_FILES, value: "/etc/valkey/configuration/common.conf,/etc/valkey/configuration/replica.conf,/etc/valkey/configuration/secret.conf"}
+            - {name: ENTRYPOINT_EXPORTER_NAMES, value: "true"}
+            - {name: ENTRYPOINT_FAILOVER, value: "true"}
+            - {name: ENTRYPOINT_GRACE_PERIOD, value: "600s"}
+            - {name: ENTRYPOINT_KEY_FILE, value: "/run/secrets/valkey/key"}
+            - {name: ENTRYPOINT_LOCATION_FILE, value: "/etc/valkey/location/rel-valkey-data-location"}
+            - {name: ENTRYPOINT_MASTER, value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PASSWORD_FILE, value: "/run/secrets/valkey/password"}
+            - {name: ENTRYPOINT_PEERS_FILE, value: "/etc/valkey/topology/peers"}
+            - {name: ENTRYPOINT_PEER_SERVICES, value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PERSISTENCE, value: "none"}
+            - {name: ENTRYPOINT_PREVIOUS_SERVICES, value: "rel-valkey-cluster-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":6380"}
+            - {name: ENTRYPOINT_ROLE, value: "replica"}
+            - {name: ENTRYPOINT_USERS_FILES, value: "/run/secrets/users/values/users.acl,/run/secrets/users/more.acl"}
           ports:
-            - name: valkey
-              containerPort: 6379
-              protocol: TCP
-            - name: proxy
-              containerPort: 6380
-              protocol: TCP
-            - name: http
-              containerPort: 9121
-              protocol: TCP
-            - name: control
-              containerPort: 9122
-              protocol: TCP
+            - {name: valkey, containerPort: 6379, protocol: TCP}
+            - {name: proxy, containerPort: 6380, protocol: TCP}
+            - {name: http, containerPort: 9121, protocol: TCP}
+            - {name: control, containerPort: 9122, protocol: TCP}
           livenessProbe:
-            httpGet:
-              path: /live
-              port: http
+            httpGet: {path: /live, port: http}
             failureThreshold: 3
             periodSeconds: 10
             timeoutSeconds: 5
           readinessProbe:
-            httpGet:
-              path: /ready
-              port: http
+            httpGet: {path: /ready, port: http}
             failureThreshold: 2
             periodSeconds: 1
             timeoutSeconds: 2
           startupProbe:
-            httpGet:
-              path: /startup
-              port: http
+            httpGet: {path: /startup, port: http}
             failureThreshold: 180
             periodSeconds: 2
             timeoutSeconds: 2
@@ -1259,84 +1112,52 @@ spec:
               cpu: 100m
               memory: 256Mi
           volumeMounts:
-            - name: entrypoint
-              mountPath: /opt/entrypoint
-              readOnly: true
-            - name: data
-              mountPath: /data
-            - name: run
-              mountPath: /run/valkey
-            - name: location
-              mountPath: /etc/valkey/location
-              readOnly: true
-            - name: configuration
-              mountPath: /etc/valkey/configuration
-              readOnly: true
-            - name: topology
-              mountPath: /etc/valkey/topology
-              readOnly: true
-            - name: secrets
-              mountPath: /run/secrets/valkey
-              readOnly: true
-            - name: users
-              mountPath: /run/secrets/users
-              readOnly: true
+            - {name: entrypoint, mountPath: /opt/entrypoint, readOnly: true}
+            - {name: data, mountPath: /data}
+            - {name: run, mountPath: /run/valkey}
+            - {name: location, mountPath: /etc/valkey/location, readOnly: true}
+            - {name: configuration, mountPath: /etc/valkey/configuration, readOnly: true}
+            - {name: topology, mountPath: /etc/valkey/topology, readOnly: true}
+            - {name: secrets, mountPath: /run/secrets/valkey, readOnly: true}
+            - {name: users, mountPath: /run/secrets/users, readOnly: true}
       volumes:
         - name: entrypoint
           emptyDir: {}
         - name: run
-          emptyDir:
-            medium: Memory
-            sizeLimit: 16Mi
+          emptyDir: {medium: Memory, sizeLimit: 16Mi}
         - name: location
-          secret:
-            secretName: "rel-valkey-data-location"
-            optional: true
+          secret: {secretName: "rel-valkey-data-location", optional: true}
         - name: configuration
           projected:
             sources:
-              - configMap:
-                  name: "rel-valkey-configuration"
+              - configMap: {name: "rel-valkey-configuration"}
               - configMap:
                   name: "common"
-                  items:
-                    - key: valkey.conf
-                      path: common.conf
+                  items: [{key: valkey.conf, path: common.conf}]
               - configMap:
                   name: "rel-replica"
-                  items:
-                    - key: valkey.conf
-                      path: replica.conf
+                  items: [{key: valkey.conf, path: replica.conf}]
               - secret:
                   name: "acl"
-                  items:
-                    - key: valkey.conf
-                      path: secret.conf
+                  items: [{key: valkey.conf, path: secret.conf}]
         - name: topology
-          configMap:
-            name: "rel-valkey-topology"
+          configMap: {name: "rel-valkey-topology"}
         - name: secrets
           projected:
             sources:
               - secret:
                   name: "rel-valkey-key"
-                  items:
-                    - key: token
-                      path: key
+                  items: [{key: token, path: key}]
               - secret:
                   name: "rel-password"
-                  items:
-                    - key: "valkey-password"
-                      path: password
+                  items: [{key: "valkey-password", path: password}]
         - name: users
           projected:
             sources:
               - secret:
                   name: "rel-valkey-users"
                   optional: true
-                  items:
-                    - key: users.acl
-                      path: values/users.acl
+                  items: [{key: users.acl, path: values/users.acl}]
               - secret:
                   name: "rel-users"
         - name: data
@@ -1495,6 +1316,27 @@ spec:
           labels:
             severity: warning
         -
+          alert: ValkeyFullSyncsRepeat
+          annotations:
+            runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#a-replica-cant-keep-up
+            summary: Replicas copy all data of {{ $labels.pod }} again and again
+          expr: increase(valkey_full_resyncs_total{namespace='space',pod=~'rel-valkey-(master|replica|sentinel|shard-[0-9]+)-[0-9]+'}[10m])
+            > 2.5
+          for: 30m
+          labels:
+            severity: warning
+        -
+          alert: ValkeyReplicaLags
+          annotations:
+            runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#a-replica-cant-keep-up
+            summary: '{{ $labels.pod }} is {{ $value | humanizeDuration }} behind its master'
+          expr: valkey_master_lag_seconds{namespace='space',pod=~'rel-valkey-(master|replica|sentinel|shard-[0-9]+)-[0-9]+'}
+            > 10 and valkey_master_link_up{namespace='space',pod=~'rel-valkey-(master|replica|sentinel|shard-[0-9]+)-[0-9]+'}
+            == 1
+          for: 5m
+          labels:
+            severity: warning
+        -
           alert: ValkeyClientsNearLimit
           annotations:
             runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#connections-are-refused
@@ -1523,6 +1365,16 @@ spec:
           expr: valkey_underreplicated{namespace='space',pod=~'rel-valkey-(master|replica|sentinel|shard-[0-9]+)-[0-9]+'}
             > 0
           for: 10m
+          labels:
+            severity: warning
+        -
+          alert: ValkeyKilledForMemory
+          annotations:
+            runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#memory-is-almost-full
+            summary: '{{ $labels.pod }} exceeded its memory limit and was killed'
+          expr: max by (namespace, pod) (increase(kube_pod_container_status_restarts_total{namespace='space',pod=~'rel-valkey-(master|replica|sentinel|shard-[0-9]+)-[0-9]+'}[1h])
+            > 0 and on (namespace, pod, container) kube_pod_container_status_last_terminated_reason{namespace='space',pod=~'rel-valkey-(master|replica|sentinel|shard-[0-9]+)-[0-9]+',reason='OOMKilled'}
+            == 1)
           labels:
             severity: warning
         -
@@ -1722,15 +1574,11 @@ spec:
           memory: 16Mi
       terminationMessagePolicy: FallbackToLogsOnError
       volumeMounts:
-        - name: secrets
-          mountPath: /run/secrets/valkey
-          readOnly: true
+        - {name: secrets, mountPath: /run/secrets/valkey, readOnly: true}
   volumes:
     - name: secrets
       projected:
         sources:
           - secret:
               name: "rel-valkey-key"
-              items:
-                - key: token
-                  path: key
+              items: [{key: token, path: key}]

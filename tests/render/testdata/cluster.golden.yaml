@@ -19,31 +19,20 @@ spec:
       app.kubernetes.io/name: "valkey"
       helm-valkey.github.io/fullname: "rel-valkey"
     matchExpressions:
-      - key: app.kubernetes.io/component
-        operator: In
-        values: [cluster, master, replica, sentinel]
-  policyTypes:
-    - Ingress
-    - Egress
+      - {key: app.kubernetes.io/component, operator: In, values: [cluster, master, replica, sentinel]}
+  policyTypes: [Ingress, Egress]
   ingress:
     # Clients, and replication
     - ports:
-        - port: 6379
-          protocol: TCP
-        - port: 6380
-          protocol: TCP
-        - port: 6390
-          protocol: TCP
-        - port: 4143
-          protocol: TCP
-        - port: 15008
-          protocol: TCP
+        - {port: 6379, protocol: TCP}
+        - {port: 6380, protocol: TCP}
+        - {port: 6390, protocol: TCP}
+        - {port: 4143, protocol: TCP}
+        - {port: 15008, protocol: TCP}
     # The pods ask each other
     - ports:
-        - port: 9122
-          protocol: TCP
-        - port: 16379
-          protocol: TCP
+        - {port: 9122, protocol: TCP}
+        - {port: 16379, protocol: TCP}
       from:
         - podSelector:
             matchLabels:
@@ -51,9 +40,7 @@ spec:
               app.kubernetes.io/name: "valkey"
               helm-valkey.github.io/fullname: "rel-valkey"
             matchExpressions:
-              - key: app.kubernetes.io/component
-                operator: In
-                values: [cluster, master, replica, sentinel]
+              - {key: app.kubernetes.io/component, operator: In, values: [cluster, master, replica, sentinel]}
         - podSelector:
             matchLabels:
               app.kubernetes.io/component: shrink
@@ -62,37 +49,24 @@ spec:
               helm-valkey.github.io/fullname: rel-valkey
     # Metrics
     - ports:
-        - port: 9121
-          protocol: TCP
+        - {port: 9121, protocol: TCP}
   egress:
     # Names
     - ports:
-        - port: 53
-          protocol: UDP
-        - port: 53
-          protocol: TCP
-        - port: 5353
-          protocol: UDP
-        - port: 5353
-          protocol: TCP
-        - port: 8053
-          protocol: UDP
-        - port: 8053
-          protocol: TCP
+        - {port: 53, protocol: UDP}
+        - {port: 53, protocol: TCP}
+        - {port: 5353, protocol: UDP}
+        - {port: 5353, protocol: TCP}
+        - {port: 8053, protocol: UDP}
+        - {port: 8053, protocol: TCP}
     # Each other
     - ports:
-        - port: 6379
-          protocol: TCP
-        - port: 9122
-          protocol: TCP
-        - port: 16379
-          protocol: TCP
-        - port: 6390
-          protocol: TCP
-        - port: 4143
-          protocol: TCP
-        - port: 15008
-          protocol: TCP
+        - {port: 6379, protocol: TCP}
+        - {port: 9122, protocol: TCP}
+        - {port: 16379, protocol: TCP}
+        - {port: 6390, protocol: TCP}
+        - {port: 4143, protocol: TCP}
+        - {port: 15008, protocol: TCP}
       to:
         - podSelector:
             matchLabels:
@@ -100,9 +74,7 @@ spec:
               app.kubernetes.io/name: "valkey"
               helm-valkey.github.io/fullname: "rel-valkey"
             matchExpressions:
-              - key: app.kubernetes.io/component
-                operator: In
-                values: [cluster, master, replica, sentinel]
+              - {key: app.kubernetes.io/component, operator: In, values: [cluster, master, replica, sentinel]}
 ---
 # Source: valkey/templates/tasks-networkpolicy.yaml
 apiVersion: networking.k8s.io/v1
@@ -123,27 +95,17 @@ spec:
       app.kubernetes.io/instance: "rel"
       helm-valkey.github.io/fullname: "rel-valkey"
     matchExpressions:
-      - key: app.kubernetes.io/component
-        operator: In
-        values: [backup, shrink, test]
-  policyTypes:
-    - Ingress
-    - Egress
+      - {key: app.kubernetes.io/component, operator: In, values: [backup, shrink, test]}
+  policyTypes: [Ingress, Egress]
   egress:
     # Names
     - ports:
-        - port: 53
-          protocol: UDP
-        - port: 53
-          protocol: TCP
-        - port: 5353
-          protocol: UDP
-        - port: 5353
-          protocol: TCP
-        - port: 8053
-          protocol: UDP
-        - port: 8053
-          protocol: TCP
+        - {port: 53, protocol: UDP}
+        - {port: 53, protocol: TCP}
+        - {port: 5353, protocol: UDP}
+        - {port: 5353, protocol: TCP}
+        - {port: 8053, protocol: UDP}
+        - {port: 8053, protocol: TCP}
     # The release's pods
     - to:
         - podSelector:
@@ -360,26 +322,11 @@ spec:
     app.kubernetes.io/name: "valkey"
     helm-valkey.github.io/fullname: "rel-valkey"
   ports:
-    - name: valkey
-      port: 6379
-      targetPort: valkey
-      protocol: TCP
-    - name: valkey-tls
-      port: 6390
-      targetPort: valkey-tls
-      protocol: TCP
-    - name: http
-      port: 9121
-      targetPort: http
-      protocol: TCP
-    - name: control
-      port: 9122
-      targetPort: control
-      protocol: TCP
-    - name: bus
-      port: 16379
-      targetPort: bus
-      protocol: TCP
+    - {name: valkey, port: 6379, targetPort: valkey, protocol: TCP}
+    - {name: valkey-tls, port: 6390, targetPort: valkey-tls, protocol: TCP}
+    - {name: http, port: 9121, targetPort: http, protocol: TCP}
+    - {name: control, port: 9122, targetPort: control, protocol: TCP}
+    - {name: bus, port: 16379, targetPort: bus, protocol: TCP}
 ---
 # Source: valkey/templates/cluster-service.yaml
 apiVersion: v1
@@ -407,10 +354,7 @@ spec:
       port: 6379
       targetPort: valkey-tls
       protocol: TCP
-    - name: valkey-tls
-      port: 6390
-      targetPort: valkey-tls
-      protocol: TCP
+    - {name: valkey-tls, port: 6390, targetPort: valkey-tls, protocol: TCP}
 ---
 # Source: valkey/templates/master-service.yaml
 apiVersion: v1
@@ -438,10 +382,7 @@ spec:
       port: 6379
       targetPort: proxy
       protocol: TCP
-    - name: valkey-tls
-      port: 6390
-      targetPort: proxy
-      protocol: TCP
+    - {name: valkey-tls, port: 6390, targetPort: proxy, protocol: TCP}
 ---
 # Source: valkey/templates/metrics-service.yaml
 apiVersion: v1
@@ -464,10 +405,7 @@ spec:
     app.kubernetes.io/name: "valkey"
     helm-valkey.github.io/fullname: "rel-valkey"
   ports:
-    - name: http
-      port: 9121
-      targetPort: http
-      protocol: TCP
+    - {name: http, port: 9121, targetPort: http, protocol: TCP}
 ---
 # Source: valkey/templates/cluster-statefulset.yaml
 apiVersion: apps/v1
@@ -543,27 +481,26 @@ spec:
                     app.kubernetes.io/name: "valkey"
                     helm-valkey.github.io/fullname: "rel-valkey"
       topologySpreadConstraints:
-        - labelSelector:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
             matchLabels:
               app.kubernetes.io/component: cluster
-              app.kubernetes.io/instance: rel
-              app.kubernetes.io/name: valkey
-              helm-valkey.github.io/fullname: rel-valkey
               helm-valkey.github.io/shard: "0"
+              app.kubernetes.io/instance: "rel"
+              app.kubernetes.io/name: "valkey"
+              helm-valkey.github.io/fullname: "rel-valkey"
+        - topologyKey: kubernetes.io/hostname
           maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
-        - labelSelector:
+          matchLabelKeys: [apps.kubernetes.io/pod-index]
+          labelSelector:
             matchLabels:
               app.kubernetes.io/component: cluster
-              app.kubernetes.io/instance: rel
-              app.kubernetes.io/name: valkey
-              helm-valkey.github.io/fullname: rel-valkey
-          matchLabelKeys:
-          - apps.kubernetes.io/pod-index
-          maxSkew: 1
-          topologyKey: kubernetes.io/hostname
-          whenUnsatisfiable: ScheduleAnyway
+              app.kubernetes.io/instance: "rel"
+              app.kubernetes.io/name: "valkey"
+              helm-valkey.github.io/fullname: "rel-valkey"
       initContainers:
         - name: entrypoint
           image: "ghcr.io/helm-valkey/entrypoint:0.1.0"
@@ -586,8 +523,7 @@ spec:
               cpu: 10m
               memory: 16Mi
           volumeMounts:
-            - name: entrypoint
-              mountPath: /opt/entrypoint
+            - {name: entrypoint, mountPath: /opt/entrypoint}
       containers:
         - name: valkey
           image: "docker.io/valkey/valkey:9.1"
@@ -606,95 +542,49 @@ spec:
             seccompProfile:
               type: RuntimeDefault
           env:
-            - name: ENTRYPOINT_POD_NAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            - name: ENTRYPOINT_POD_IP
-              valueFrom:
-                fieldRef:
-                  fieldPath: status.podIP
-            - name: ENTRYPOINT_ANNOUNCE_HOST
-              value: "$(ENTRYPOINT_POD_NAME).rel-valkey-cluster-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_CLUSTER_ID
-              value: "space/rel-valkey"
-            - name: ENTRYPOINT_CONFIG_FILES
-              value: "/etc/valkey/configuration/common.conf"
-            - name: ENTRYPOINT_DATA_VOLUME
-              value: "true"
-            - name: ENTRYPOINT_FAILOVER
-              value: "true"
-            - name: ENTRYPOINT_GRACE_PERIOD
-              value: "600s"
-            - name: ENTRYPOINT_KEY_FILE
-              value: "/run/secrets/valkey/key"
-            - name: ENTRYPOINT_LOCATION_FILE
-              value: "/etc/valkey/location/rel-valkey-data-location"
-            - name: ENTRYPOINT_MASTER
-              value: "rel-valkey-shard-0-0.rel-valkey-cluster-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PASSWORD_FILE
-              value: "/run/secrets/valkey/password"
-            - name: ENTRYPOINT_PEERS_FILE
-              value: "/etc/valkey/topology/peers"
-            - name: ENTRYPOINT_PEER_SERVICES
-              value: "rel-valkey-cluster-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PERSISTENCE
-              value: "aof"
-            - name: ENTRYPOINT_PREVIOUS_SERVICES
-              value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PROXY_ADDRESS
-              value: ":6380"
-            - name: ENTRYPOINT_REPLICA_VOLUMES
-              value: "true"
-            - name: ENTRYPOINT_ROLE
-              value: "shard"
-            - name: ENTRYPOINT_TLS_CA_FILE
-              value: "/run/secrets/tls/ca.crt"
-            - name: ENTRYPOINT_TLS_CERT_FILE
-              value: "/run/secrets/tls/tls.crt"
-            - name: ENTRYPOINT_TLS_KEY_FILE
-              value: "/run/secrets/tls/tls.key"
-            - name: ENTRYPOINT_TLS_PLAINTEXT
-              value: "false"
-            - name: ENTRYPOINT_USERS_FILES
-              value: "/run/secrets/users/values/users.acl"
+            - {name: ENTRYPOINT_POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            - {name: ENTRYPOINT_POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+            - {name: ENTRYPOINT_ANNOUNCE_HOST, value: "$(ENTRYPOINT_POD_NAME).rel-valkey-cluster-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_CLUSTER_ID, value: "space/rel-valkey"}
+            - {name: ENTRYPOINT_CONFIG_FILES, value: "/etc/valkey/configuration/common.conf"}
+            - {name: ENTRYPOINT_DATA_VOLUME, value: "true"}
+            - {name: ENTRYPOINT_FAILOVER, value: "true"}
+            - {name: ENTRYPOINT_GRACE_PERIOD, value: "600s"}
+            - {name: ENTRYPOINT_KEY_FILE, value: "/run/secrets/valkey/key"}
+            - {name: ENTRYPOINT_LOCATION_FILE, value: "/etc/valkey/location/rel-valkey-data-location"}
+            - {name: ENTRYPOINT_MASTER, value: "rel-valkey-shard-0-0.rel-valkey-cluster-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PASSWORD_FILE, value: "/run/secrets/valkey/password"}
+            - {name: ENTRYPOINT_PEERS_FILE, value: "/etc/valkey/topology/peers"}
+            - {name: ENTRYPOINT_PEER_SERVICES, value: "rel-valkey-cluster-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PERSISTENCE, value: "aof"}
+            - {name: ENTRYPOINT_PREVIOUS_SERVICES, value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":6380"}
+            - {name: ENTRYPOINT_REPLICA_VOLUMES, value: "true"}
+            - {name: ENTRYPOINT_ROLE, value: "shard"}
+            - {name: ENTRYPOINT_TLS_CA_FILE, value: "/run/secrets/tls/ca.crt"}
+            - {name: ENTRYPOINT_TLS_CERT_FILE, value: "/run/secrets/tls/tls.crt"}
+            - {name: ENTRYPOINT_TLS_KEY_FILE, value: "/run/secrets/tls/tls.key"}
+            - {name: ENTRYPOINT_TLS_PLAINTEXT, value: "false"}
+            - {name: ENTRYPOINT_USERS_FILES, value: "/run/secrets/users/values/users.acl"}
           ports:
-            - name: valkey
-              containerPort: 6379
-              protocol: TCP
-            - name: valkey-tls
-              containerPort: 6390
-              protocol: TCP
-            - name: bus
-              containerPort: 16379
-              protocol: TCP
-            - name: proxy
-              containerPort: 6380
-              protocol: TCP
-            - name: http
-              containerPort: 9121
-              protocol: TCP
-            - name: control
-              containerPort: 9122
-              protocol: TCP
+            - {name: valkey, containerPort: 6379, protocol: TCP}
+            - {name: valkey-tls, containerPort: 6390, protocol: TCP}
+            - {name: bus, containerPort: 16379, protocol: TCP}
+            - {name: proxy, containerPort: 6380, protocol: TCP}
+            - {name: http, containerPort: 9121, protocol: TCP}
+            - {name: control, containerPort: 9122, protocol: TCP}
           livenessProbe:
-            httpGet:
-              path: /live
-              port: http
+            httpGet: {path: /live, port: http}
             failureThreshold: 3
             periodSeconds: 10
             timeoutSeconds: 5
           readinessProbe:
-            httpGet:
-              path: /ready
-              port: http
+            httpGet: {path: /ready, port: http}
             failureThreshold: 2
             periodSeconds: 1
             timeoutSeconds: 2
           startupProbe:
-            httpGet:
-              path: /startup
-              port: http
+            httpGet: {path: /startup, port: http}
             failureThreshold: 180
             periodSeconds: 2
             timeoutSeconds: 2
@@ -703,72 +593,44 @@ spec:
               cpu: 100m
               memory: 256Mi
           volumeMounts:
-            - name: entrypoint
-              mountPath: /opt/entrypoint
-              readOnly: true
-            - name: data
-              mountPath: /data
-            - name: run
-              mountPath: /run/valkey
-            - name: location
-              mountPath: /etc/valkey/location
-              readOnly: true
-            - name: configuration
-              mountPath: /etc/valkey/configuration
-              readOnly: true
-            - name: topology
-              mountPath: /etc/valkey/topology
-              readOnly: true
-            - name: secrets
-              mountPath: /run/secrets/valkey
-              readOnly: true
-            - name: users
-              mountPath: /run/secrets/users
-              readOnly: true
-            - name: certificate
-              mountPath: /run/secrets/tls
-              readOnly: true
+            - {name: entrypoint, mountPath: /opt/entrypoint, readOnly: true}
+            - {name: data, mountPath: /data}
+            - {name: run, mountPath: /run/valkey}
+            - {name: location, mountPath: /etc/valkey/location, readOnly: true}
+            - {name: configuration, mountPath: /etc/valkey/configuration, readOnly: true}
+            - {name: topology, mountPath: /etc/valkey/topology, readOnly: true}
+            - {name: secrets, mountPath: /run/secrets/valkey, readOnly: true}
+            - {name: users, mountPath: /run/secrets/users, readOnly: true}
+            - {name: certificate, mountPath: /run/secrets/tls, readOnly: true}
       volumes:
         - name: entrypoint
           emptyDir: {}
         - name: run
-          emptyDir:
-            medium: Memory
-            sizeLimit: 16Mi
+          emptyDir: {medium: Memory, sizeLimit: 16Mi}
         - name: location
-          secret:
-            secretName: "rel-valkey-data-location"
-            optional: true
+          secret: {secretName: "rel-valkey-data-location", optional: true}
         - name: configuration
           projected:
             sources:
-              - configMap:
-                  name: "rel-valkey-configuration"
+              - configMap: {name: "rel-valkey-configuration"}
         - name: topology
-          configMap:
-            name: "rel-valkey-shards"
+          configMap: {name: "rel-valkey-shards"}
         - name: secrets
           projected:
             sources:
               - secret:
                   name: "rel-valkey-key"
-                  items:
-                    - key: token
-                      path: key
+                  items: [{key: token, path: key}]
               - secret:
                   name: "catalogue"
-                  items:
-                    - key: "valkey-password"
-                      path: password
+                  items: [{key: "valkey-password", path: password}]
         - name: users
           projected:
             sources:
               - secret:
                   name: "rel-valkey-users"
                   optional: true
-                  items:
-                    - key: users.acl
-                      path: values/users.acl
+                  items: [{key: users.acl, path: values/users.acl}]
         - name: certificate
           secret:
             secretName: "rel-valkey-tls"
@@ -864,27 +726,26 @@ spec:
                     app.kubernetes.io/name: "valkey"
                     helm-valkey.github.io/fullname: "rel-valkey"
       topologySpreadConstraints:
-        - labelSelector:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
             matchLabels:
               app.kubernetes.io/component: cluster
-              app.kubernetes.io/instance: rel
-              app.kubernetes.io/name: valkey
-              helm-valkey.github.io/fullname: rel-valkey
               helm-valkey.github.io/shard: "1"
+              app.kubernetes.io/instance: "rel"
+              app.kubernetes.io/name: "valkey"
+              helm-valkey.github.io/fullname: "rel-valkey"
+        - topologyKey: kubernetes.io/hostname
           maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
-        - labelSelector:
+          matchLabelKeys: [apps.kubernetes.io/pod-index]
+          labelSelector:
             matchLabels:
               app.kubernetes.io/component: cluster
-              app.kubernetes.io/instance: rel
-              app.kubernetes.io/name: valkey
-              helm-valkey.github.io/fullname: rel-valkey
-          matchLabelKeys:
-          - apps.kubernetes.io/pod-index
-          maxSkew: 1
-          topologyKey: kubernetes.io/hostname
-          whenUnsatisfiable: ScheduleAnyway
+              app.kubernetes.io/instance: "rel"
+              app.kubernetes.io/name: "valkey"
+              helm-valkey.github.io/fullname: "rel-valkey"
       initContainers:
         - name: entrypoint
           image: "ghcr.io/helm-valkey/entrypoint:0.1.0"
@@ -907,8 +768,7 @@ spec:
               cpu: 10m
               memory: 16Mi
           volumeMounts:
-            - name: entrypoint
-              mountPath: /opt/entrypoint
+            - {name: entrypoint, mountPath: /opt/entrypoint}
       containers:
         - name: valkey
           image: "docker.io/valkey/valkey:9.1"
@@ -927,95 +787,49 @@ spec:
             seccompProfile:
               type: RuntimeDefault
           env:
-            - name: ENTRYPOINT_POD_NAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            - name: ENTRYPOINT_POD_IP
-              valueFrom:
-                fieldRef:
-                  fieldPath: status.podIP
-            - name: ENTRYPOINT_ANNOUNCE_HOST
-              value: "$(ENTRYPOINT_POD_NAME).rel-valkey-cluster-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_CLUSTER_ID
-              value: "space/rel-valkey"
-            - name: ENTRYPOINT_CONFIG_FILES
-              value: "/etc/valkey/configuration/common.conf"
-            - name: ENTRYPOINT_DATA_VOLUME
-              value: "true"
-            - name: ENTRYPOINT_FAILOVER
-              value: "true"
-            - name: ENTRYPOINT_GRACE_PERIOD
-              value: "600s"
-            - name: ENTRYPOINT_KEY_FILE
-              value: "/run/secrets/valkey/key"
-            - name: ENTRYPOINT_LOCATION_FILE
-              value: "/etc/valkey/location/rel-valkey-data-location"
-            - name: ENTRYPOINT_MASTER
-              value: "rel-valkey-shard-1-0.rel-valkey-cluster-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PASSWORD_FILE
-              value: "/run/secrets/valkey/password"
-            - name: ENTRYPOINT_PEERS_FILE
-              value: "/etc/valkey/topology/peers"
-            - name: ENTRYPOINT_PEER_SERVICES
-              value: "rel-valkey-cluster-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PERSISTENCE
-              value: "aof"
-            - name: ENTRYPOINT_PREVIOUS_SERVICES
-              value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PROXY_ADDRESS
-              value: ":6380"
-            - name: ENTRYPOINT_REPLICA_VOLUMES
-              value: "true"
-            - name: ENTRYPOINT_ROLE
-              value: "shard"
-            - name: ENTRYPOINT_TLS_CA_FILE
-              value: "/run/secrets/tls/ca.crt"
-            - name: ENTRYPOINT_TLS_CERT_FILE
-              value: "/run/secrets/tls/tls.crt"
-            - name: ENTRYPOINT_TLS_KEY_FILE
-              value: "/run/secrets/tls/tls.key"
-            - name: ENTRYPOINT_TLS_PLAINTEXT
-              value: "false"
-            - name: ENTRYPOINT_USERS_FILES
-              value: "/run/secrets/users/values/users.acl"
+            - {name: ENTRYPOINT_POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            - {name: ENTRYPOINT_POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+            - {name: ENTRYPOINT_ANNOUNCE_HOST, value: "$(ENTRYPOINT_POD_NAME).rel-valkey-cluster-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_CLUSTER_ID, value: "space/rel-valkey"}
+            - {name: ENTRYPOINT_CONFIG_FILES, value: "/etc/valkey/configuration/common.conf"}
+            - {name: ENTRYPOINT_DATA_VOLUME, value: "true"}
+            - {name: ENTRYPOINT_FAILOVER, value: "true"}
+            - {name: ENTRYPOINT_GRACE_PERIOD, value: "600s"}
+            - {name: ENTRYPOINT_KEY_FILE, value: "/run/secrets/valkey/key"}
+            - {name: ENTRYPOINT_LOCATION_FILE, value: "/etc/valkey/location/rel-valkey-data-location"}
+            - {name: ENTRYPOINT_MASTER, value: "rel-valkey-shard-1-0.rel-valkey-cluster-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PASSWORD_FILE, value: "/run/secrets/valkey/password"}
+            - {name: ENTRYPOINT_PEERS_FILE, value: "/etc/valkey/topology/peers"}
+            - {name: ENTRYPOINT_PEER_SERVICES, value: "rel-valkey-cluster-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PERSISTENCE, value: "aof"}
+            - {name: ENTRYPOINT_PREVIOUS_SERVICES, value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":6380"}
+            - {name: ENTRYPOINT_REPLICA_VOLUMES, value: "true"}
+            - {name: ENTRYPOINT_ROLE, value: "shard"}
+            - {name: ENTRYPOINT_TLS_CA_FILE, value: "/run/secrets/tls/ca.crt"}
+            - {name: ENTRYPOINT_TLS_CERT_FILE, value: "/run/secrets/tls/tls.crt"}
+            - {name: ENTRYPOINT_TLS_KEY_FILE, value: "/run/secrets/tls/tls.key"}
+            - {name: ENTRYPOINT_TLS_PLAINTEXT, value: "false"}
+            - {name: ENTRYPOINT_USERS_FILES, value: "/run/secrets/users/values/users.acl"}
           ports:
-            - name: valkey
-              containerPort: 6379
-              protocol: TCP
-            - name: valkey-tls
-              containerPort: 6390
-              protocol: TCP
-            - name: bus
-              containerPort: 16379
-              protocol: TCP
-            - name: proxy
-              containerPort: 6380
-              protocol: TCP
-            - name: http
-              containerPort: 9121
-              protocol: TCP
-            - name: control
-              containerPort: 9122
-              protocol: TCP
+            - {name: valkey, containerPort: 6379, protocol: TCP}
+            - {name: valkey-tls, containerPort: 6390, protocol: TCP}
+            - {name: bus, containerPort: 16379, protocol: TCP}
+            - {name: proxy, containerPort: 6380, protocol: TCP}
+            - {name: http, containerPort: 9121, protocol: TCP}
+            - {name: control, containerPort: 9122, protocol: TCP}
           livenessProbe:
-            httpGet:
-              path: /live
-              port: http
+            httpGet: {path: /live, port: http}
             failureThreshold: 3
             periodSeconds: 10
             timeoutSeconds: 5
           readinessProbe:
-            httpGet:
-              path: /ready
-              port: http
+            httpGet: {path: /ready, port: http}
             failureThreshold: 2
             periodSeconds: 1
             timeoutSeconds: 2
           startupProbe:
-            httpGet:
-              path: /startup
-              port: http
+            httpGet: {path: /startup, port: http}
             failureThreshold: 180
             periodSeconds: 2
             timeoutSeconds: 2
@@ -1024,72 +838,44 @@ spec:
               cpu: 100m
               memory: 256Mi
           volumeMounts:
-            - name: entrypoint
-              mountPath: /opt/entrypoint
-              readOnly: true
-            - name: data
-              mountPath: /data
-            - name: run
-              mountPath: /run/valkey
-            - name: location
-              mountPath: /etc/valkey/location
-              readOnly: true
-            - name: configuration
-              mountPath: /etc/valkey/configuration
-              readOnly: true
-            - name: topology
-              mountPath: /etc/valkey/topology
-              readOnly: true
-            - name: secrets
-              mountPath: /run/secrets/valkey
-              readOnly: true
-            - name: users
-              mountPath: /run/secrets/users
-              readOnly: true
-            - name: certificate
-              mountPath: /run/secrets/tls
-              readOnly: true
+            - {name: entrypoint, mountPath: /opt/entrypoint, readOnly: true}
+            - {name: data, mountPath: /data}
+            - {name: run, mountPath: /run/valkey}
+            - {name: location, mountPath: /etc/valkey/location, readOnly: true}
+            - {name: configuration, mountPath: /etc/valkey/configuration, readOnly: true}
+            - {name: topology, mountPath: /etc/valkey/topology, readOnly: true}
+            - {name: secrets, mountPath: /run/secrets/valkey, readOnly: true}
+            - {name: users, mountPath: /run/secrets/users, readOnly: true}
+            - {name: certificate, mountPath: /run/secrets/tls, readOnly: true}
       volumes:
         - name: entrypoint
           emptyDir: {}
         - name: run
-          emptyDir:
-            medium: Memory
-            sizeLimit: 16Mi
+          emptyDir: {medium: Memory, sizeLimit: 16Mi}
         - name: location
-          secret:
-            secretName: "rel-valkey-data-location"
-            optional: true
+          secret: {secretName: "rel-valkey-data-location", optional: true}
         - name: configuration
           projected:
             sources:
-              - configMap:
-                  name: "rel-valkey-configuration"
+              - configMap: {name: "rel-valkey-configuration"}
         - name: topology
-          configMap:
-            name: "rel-valkey-shards"
+          configMap: {name: "rel-valkey-shards"}
         - name: secrets
           projected:
             sources:
               - secret:
                   name: "rel-valkey-key"
-                  items:
-                    - key: token
-                      path: key
+                  items: [{key: token, path: key}]
               - secret:
                   name: "catalogue"
-                  items:
-                    - key: "valkey-password"
-                      path: password
+                  items: [{key: "valkey-password", path: password}]
         - name: users
           projected:
             sources:
               - secret:
                   name: "rel-valkey-users"
                   optional: true
-                  items:
-                    - key: users.acl
-                      path: values/users.acl
+                  items: [{key: users.acl, path: values/users.acl}]
         - name: certificate
           secret:
             secretName: "rel-valkey-tls"
@@ -1185,27 +971,26 @@ spec:
                     app.kubernetes.io/name: "valkey"
                     helm-valkey.github.io/fullname: "rel-valkey"
       topologySpreadConstraints:
-        - labelSelector:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
             matchLabels:
               app.kubernetes.io/component: cluster
-              app.kubernetes.io/instance: rel
-              app.kubernetes.io/name: valkey
-              helm-valkey.github.io/fullname: rel-valkey
               helm-valkey.github.io/shard: "2"
+              app.kubernetes.io/instance: "rel"
+              app.kubernetes.io/name: "valkey"
+              helm-valkey.github.io/fullname: "rel-valkey"
+        - topologyKey: kubernetes.io/hostname
           maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
-        - labelSelector:
+          matchLabelKeys: [apps.kubernetes.io/pod-index]
+          labelSelector:
             matchLabels:
               app.kubernetes.io/component: cluster
-              app.kubernetes.io/instance: rel
-              app.kubernetes.io/name: valkey
-              helm-valkey.github.io/fullname: rel-valkey
-          matchLabelKeys:
-          - apps.kubernetes.io/pod-index
-          maxSkew: 1
-          topologyKey: kubernetes.io/hostname
-          whenUnsatisfiable: ScheduleAnyway
+              app.kubernetes.io/instance: "rel"
+              app.kubernetes.io/name: "valkey"
+              helm-valkey.github.io/fullname: "rel-valkey"
       initContainers:
         - name: entrypoint
           image: "ghcr.io/helm-valkey/entrypoint:0.1.0"
@@ -1228,8 +1013,7 @@ spec:
               cpu: 10m
               memory: 16Mi
           volumeMounts:
-            - name: entrypoint
-              mountPath: /opt/entrypoint
+            - {name: entrypoint, mountPath: /opt/entrypoint}
       containers:
         - name: valkey
           image: "docker.io/valkey/valkey:9.1"
@@ -1248,95 +1032,49 @@ spec:
             seccompProfile:
               type: RuntimeDefault
           env:
-            - name: ENTRYPOINT_POD_NAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            - name: ENTRYPOINT_POD_IP
-              valueFrom:
-                fieldRef:
-                  fieldPath: status.podIP
-            - name: ENTRYPOINT_ANNOUNCE_HOST
-              value: "$(ENTRYPOINT_POD_NAME).rel-valkey-cluster-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_CLUSTER_ID
-              value: "space/rel-valkey"
-            - name: ENTRYPOINT_CONFIG_FILES
-              value: "/etc/valkey/configuration/common.conf"
-            - name: ENTRYPOINT_DATA_VOLUME
-              value: "true"
-            - name: ENTRYPOINT_FAILOVER
-              value: "true"
-            - name: ENTRYPOINT_GRACE_PERIOD
-              value: "600s"
-            - name: ENTRYPOINT_KEY_FILE
-              value: "/run/secrets/valkey/key"
-            - name: ENTRYPOINT_LOCATION_FILE
-              value: "/etc/valkey/location/rel-valkey-data-location"
-            - name: ENTRYPOINT_MASTER
-              value: "rel-valkey-shard-2-0.rel-valkey-cluster-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PASSWORD_FILE
-              value: "/run/secrets/valkey/password"
-            - name: ENTRYPOINT_PEERS_FILE
-              value: "/etc/valkey/topology/peers"
-            - name: ENTRYPOINT_PEER_SERVICES
-              value: "rel-valkey-cluster-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PERSISTENCE
-              value: "aof"
-            - name: ENTRYPOINT_PREVIOUS_SERVICES
-              value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PROXY_ADDRESS
-              value: ":6380"
-            - name: ENTRYPOINT_REPLICA_VOLUMES
-              value: "true"
-            - name: ENTRYPOINT_ROLE
-              value: "shard"
-            - name: ENTRYPOINT_TLS_CA_FILE
-              value: "/run/secrets/tls/ca.crt"
-            - name: ENTRYPOINT_TLS_CERT_FILE
-              value: "/run/secrets/tls/tls.crt"
-            - name: ENTRYPOINT_TLS_KEY_FILE
-              value: "/run/secrets/tls/tls.key"
-            - name: ENTRYPOINT_TLS_PLAINTEXT
-              value: "false"
-            - name: ENTRYPOINT_USERS_FILES
-              value: "/run/secrets/users/values/users.acl"
+            - {name: ENTRYPOINT_POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            - {name: ENTRYPOINT_POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+            - {name: ENTRYPOINT_ANNOUNCE_HOST, value: "$(ENTRYPOINT_POD_NAME).rel-valkey-cluster-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_CLUSTER_ID, value: "space/rel-valkey"}
+            - {name: ENTRYPOINT_CONFIG_FILES, value: "/etc/valkey/configuration/common.conf"}
+            - {name: ENTRYPOINT_DATA_VOLUME, value: "true"}
+            - {name: ENTRYPOINT_FAILOVER, value: "true"}
+            - {name: ENTRYPOINT_GRACE_PERIOD, value: "600s"}
+            - {name: ENTRYPOINT_KEY_FILE, value: "/run/secrets/valkey/key"}
+            - {name: ENTRYPOINT_LOCATION_FILE, value: "/etc/valkey/location/rel-valkey-data-location"}
+            - {name: ENTRYPOINT_MASTER, value: "rel-valkey-shard-2-0.rel-valkey-cluster-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PASSWORD_FILE, value: "/run/secrets/valkey/password"}
+            - {name: ENTRYPOINT_PEERS_FILE, value: "/etc/valkey/topology/peers"}
+            - {name: ENTRYPOINT_PEER_SERVICES, value: "rel-valkey-cluster-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PERSISTENCE, value: "aof"}
+            - {name: ENTRYPOINT_PREVIOUS_SERVICES, value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":6380"}
+            - {name: ENTRYPOINT_REPLICA_VOLUMES, value: "true"}
+            - {name: ENTRYPOINT_ROLE, value: "shard"}
+            - {name: ENTRYPOINT_TLS_CA_FILE, value: "/run/secrets/tls/ca.crt"}
+            - {name: ENTRYPOINT_TLS_CERT_FILE, value: "/run/secrets/tls/tls.crt"}
+            - {name: ENTRYPOINT_TLS_KEY_FILE, value: "/run/secrets/tls/tls.key"}
+            - {name: ENTRYPOINT_TLS_PLAINTEXT, value: "false"}
+            - {name: ENTRYPOINT_USERS_FILES, value: "/run/secrets/users/values/users.acl"}
           ports:
-            - name: valkey
-              containerPort: 6379
-              protocol: TCP
-            - name: valkey-tls
-              containerPort: 6390
-              protocol: TCP
-            - name: bus
-              containerPort: 16379
-              protocol: TCP
-            - name: proxy
-              containerPort: 6380
-              protocol: TCP
-            - name: http
-              containerPort: 9121
-              protocol: TCP
-            - name: control
-              containerPort: 9122
-              protocol: TCP
+            - {name: valkey, containerPort: 6379, protocol: TCP}
+            - {name: valkey-tls, containerPort: 6390, protocol: TCP}
+            - {name: bus, containerPort: 16379, protocol: TCP}
+            - {name: proxy, containerPort: 6380, protocol: TCP}
+            - {name: http, containerPort: 9121, protocol: TCP}
+            - {name: control, containerPort: 9122, protocol: TCP}
           livenessProbe:
-            httpGet:
-              path: /live
-              port: http
+            httpGet: {path: /live, port: http}
             failureThreshold: 3
             periodSeconds: 10
             timeoutSeconds: 5
           readinessProbe:
-            httpGet:
-              path: /ready
-              port: http
+            httpGet: {path: /ready, port: http}
             failureThreshold: 2
             periodSeconds: 1
             timeoutSeconds: 2
           startupProbe:
-            httpGet:
-              path: /startup
-              port: http
+            httpGet: {path: /startup, port: http}
             failureThreshold: 180
             periodSeconds: 2
             timeoutSeconds: 2
@@ -1345,72 +1083,44 @@ spec:
               cpu: 100m
               memory: 256Mi
           volumeMounts:
-            - name: entrypoint
-              mountPath: /opt/entrypoint
-              readOnly: true
-            - name: data
-              mountPath: /data
-            - name: run
-              mountPath: /run/valkey
-            - name: location
-              mountPath: /etc/valkey/location
-              readOnly: true
-            - name: configuration
-              mountPath: /etc/valkey/configuration
-              readOnly: true
-            - name: topology
-              mountPath: /etc/valkey/topology
-              readOnly: true
-            - name: secrets
-              mountPath: /run/secrets/valkey
-              readOnly: true
-            - name: users
-              mountPath: /run/secrets/users
-              readOnly: true
-            - name: certificate
-              mountPath: /run/secrets/tls
-              readOnly: true
+            - {name: entrypoint, mountPath: /opt/entrypoint, readOnly: true}
+            - {name: data, mountPath: /data}
+            - {name: run, mountPath: /run/valkey}
+            - {name: location, mountPath: /etc/valkey/location, readOnly: true}
+            - {name: configuration, mountPath: /etc/valkey/configuration, readOnly: true}
+            - {name: topology, mountPath: /etc/valkey/topology, readOnly: true}
+            - {name: secrets, mountPath: /run/secrets/valkey, readOnly: true}
+            - {name: users, mountPath: /run/secrets/users, readOnly: true}
+            - {name: certificate, mountPath: /run/secrets/tls, readOnly: true}
       volumes:
         - name: entrypoint
           emptyDir: {}
         - name: run
-          emptyDir:
-            medium: Memory
-            sizeLimit: 16Mi
+          emptyDir: {medium: Memory, sizeLimit: 16Mi}
         - name: location
-          secret:
-            secretName: "rel-valkey-data-location"
-            optional: true
+          secret: {secretName: "rel-valkey-data-location", optional: true}
         - name: configuration
           projected:
             sources:
-              - configMap:
-                  name: "rel-valkey-configuration"
+              - configMap: {name: "rel-valkey-configuration"}
         - name: topology
-          configMap:
-            name: "rel-valkey-shards"
+          configMap: {name: "rel-valkey-shards"}
         - name: secrets
           projected:
             sources:
               - secret:
                   name: "rel-valkey-key"
-                  items:
-                    - key: token
-                      path: key
+                  items: [{key: token, path: key}]
               - secret:
                   name: "catalogue"
-                  items:
-                    - key: "valkey-password"
-                      path: password
+                  items: [{key: "valkey-password", path: password}]
         - name: users
           projected:
             sources:
               - secret:
                   name: "rel-valkey-users"
                   optional: true
-                  items:
-                    - key: users.acl
-                      path: values/users.acl
+                  items: [{key: users.acl, path: values/users.acl}]
         - name: certificate
           secret:
             secretName: "rel-valkey-tls"
@@ -1611,21 +1321,15 @@ spec:
           memory: 16Mi
       terminationMessagePolicy: FallbackToLogsOnError
       volumeMounts:
-        - name: secrets
-          mountPath: /run/secrets/valkey
-          readOnly: true
-        - name: certificate
-          mountPath: /run/secrets/tls
-          readOnly: true
+        - {name: secrets, mountPath: /run/secrets/valkey, readOnly: true}
+        - {name: certificate, mountPath: /run/secrets/tls, readOnly: true}
   volumes:
     - name: secrets
       projected:
         sources:
           - secret:
               name: "rel-valkey-key"
-              items:
-                - key: token
-                  path: key
+              items: [{key: token, path: key}]
     - name: certificate
       secret:
         secretName: "rel-valkey-tls"

@@ -23,29 +23,19 @@ spec:
       app.kubernetes.io/name: "kv"
       helm-valkey.github.io/fullname: "kv-everything"
     matchExpressions:
-      - key: app.kubernetes.io/component
-        operator: In
-        values: [cluster, master, replica, sentinel]
-  policyTypes:
-    - Ingress
-    - Egress
+      - {key: app.kubernetes.io/component, operator: In, values: [cluster, master, replica, sentinel]}
+  policyTypes: [Ingress, Egress]
   ingress:
     # Clients, and replication
     - ports:
-        - port: 6379
-          protocol: TCP
-        - port: 6380
-          protocol: TCP
-        - port: 4143
-          protocol: TCP
-        - port: 15008
-          protocol: TCP
+        - {port: 6379, protocol: TCP}
+        - {port: 6380, protocol: TCP}
+        - {port: 4143, protocol: TCP}
+        - {port: 15008, protocol: TCP}
     # The pods ask each other
     - ports:
-        - port: 9122
-          protocol: TCP
-        - port: 16379
-          protocol: TCP
+        - {port: 9122, protocol: TCP}
+        - {port: 16379, protocol: TCP}
       from:
         - podSelector:
             matchLabels:
@@ -53,13 +43,10 @@ spec:
               app.kubernetes.io/name: "kv"
               helm-valkey.github.io/fullname: "kv-everything"
             matchExpressions:
-              - key: app.kubernetes.io/component
-                operator: In
-                values: [cluster, master, replica, sentinel]
+              - {key: app.kubernetes.io/component, operator: In, values: [cluster, master, replica, sentinel]}
     # Metrics
     - ports:
-        - port: 9121
-          protocol: TCP
+        - {port: 9121, protocol: TCP}
       from:
         - podSelector:
             matchLabels:
@@ -67,9 +54,7 @@ spec:
               app.kubernetes.io/name: "kv"
               helm-valkey.github.io/fullname: "kv-everything"
             matchExpressions:
-              - key: app.kubernetes.io/component
-                operator: In
-                values: [cluster, master, replica, sentinel]
+              - {key: app.kubernetes.io/component, operator: In, values: [cluster, master, replica, sentinel]}
         # The kubelet's probes: with Istio's ambient mode they come from these addresses
         - ipBlock:
             cidr: 169.254.7.127/32
@@ -101,12 +86,8 @@ spec:
       app.kubernetes.io/instance: "rel"
       helm-valkey.github.io/fullname: "kv-everything"
     matchExpressions:
-      - key: app.kubernetes.io/component
-        operator: In
-        values: [backup, shrink, test]
-  policyTypes:
-    - Ingress
-    - Egress
+      - {key: app.kubernetes.io/component, operator: In, values: [backup, shrink, test]}
+  policyTypes: [Ingress, Egress]
   egress:
     - {}
 ---
@@ -387,18 +368,9 @@ spec:
     app.kubernetes.io/name: "kv"
     helm-valkey.github.io/fullname: "kv-everything"
   ports:
-    - name: valkey
-      port: 6379
-      targetPort: valkey
-      protocol: TCP
-    - name: http
-      port: 9121
-      targetPort: http
-      protocol: TCP
-    - name: control
-      port: 9122
-      targetPort: control
-      protocol: TCP
+    - {name: valkey, port: 6379, targetPort: valkey, protocol: TCP}
+    - {name: http, port: 9121, targetPort: http, protocol: TCP}
+    - {name: control, port: 9122, targetPort: control, protocol: TCP}
 ---
 # Source: valkey/templates/master-service.yaml
 apiVersion: v1
@@ -462,18 +434,9 @@ spec:
     app.kubernetes.io/name: "kv"
     helm-valkey.github.io/fullname: "kv-everything"
   ports:
-    - name: valkey
-      port: 6379
-      targetPort: valkey
-      protocol: TCP
-    - name: http
-      port: 9121
-      targetPort: http
-      protocol: TCP
-    - name: control
-      port: 9122
-      targetPort: control
-      protocol: TCP
+    - {name: valkey, port: 6379, targetPort: valkey, protocol: TCP}
+    - {name: http, port: 9121, targetPort: http, protocol: TCP}
+    - {name: control, port: 9122, targetPort: control, protocol: TCP}
 ---
 # Source: valkey/templates/replica-service.yaml
 apiVersion: v1
@@ -587,9 +550,7 @@ spec:
                   app.kubernetes.io/name: "kv"
                   helm-valkey.github.io/fullname: "kv-everything"
                 matchExpressions:
-                  - key: app.kubernetes.io/component
-                    operator: In
-                    values: [master, replica]
+                  - {key: app.kubernetes.io/component, operator: In, values: [master, replica]}
       topologySpreadConstraints:
         - labelSelector:
             matchExpressions:
@@ -641,8 +602,7 @@ spec:
               cpu: 10m
               memory: 16Mi
           volumeMounts:
-            - name: entrypoint
-              mountPath: /opt/entrypoint
+            - {name: entrypoint, mountPath: /opt/entrypoint}
         - image: example.org/wait:1
           name: wait
           securityContext:
@@ -668,48 +628,25 @@ spec:
             seccompProfile:
               type: RuntimeDefault
           env:
-            - name: ENTRYPOINT_POD_NAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            - name: ENTRYPOINT_POD_IP
-              valueFrom:
-                fieldRef:
-                  fieldPath: status.podIP
-            - name: ENTRYPOINT_CLUSTER_ID
-              value: "other/kv-everything"
-            - name: ENTRYPOINT_CONFIG_FILES
-              value: "/etc/valkey/configuration/common.conf,/etc/valkey/configuration/master.conf"
-            - name: ENTRYPOINT_DATA_VOLUME
-              value: "true"
-            - name: ENTRYPOINT_FAILOVER
-              value: "true"
-            - name: ENTRYPOINT_GRACE_PERIOD
-              value: "600s"
-            - name: ENTRYPOINT_KEY_FILE
-              value: "/run/secrets/valkey/key"
-            - name: ENTRYPOINT_LOCATION_FILE
-              value: "/etc/valkey/location/rel-valkey-data-location"
-            - name: ENTRYPOINT_LOG_LEVEL
-              value: "debug"
-            - name: ENTRYPOINT_MASTER
-              value: "kv-everything-master-0.kv-everything-master-headless.other.svc.cluster.example.org"
-            - name: ENTRYPOINT_PASSWORD_FILE
-              value: "/run/secrets/valkey/password"
-            - name: ENTRYPOINT_PEERS_FILE
-              value: "/etc/valkey/topology/peers"
-            - name: ENTRYPOINT_PEER_SERVICES
-              value: "kv-everything-master-headless.other.svc.cluster.example.org,kv-everything-replica-headless.other.svc.cluster.example.org"
-            - name: ENTRYPOINT_PERSISTENCE
-              value: "aof"
-            - name: ENTRYPOINT_PREVIOUS_SERVICES
-              value: "kv-everything-cluster-headless.other.svc.cluster.example.org"
-            - name: ENTRYPOINT_PROXY_ADDRESS
-              value: ":6380"
-            - name: ENTRYPOINT_ROLE
-              value: "master"
-            - name: ENTRYPOINT_USERS_FILES
-              value: "/run/secrets/users/values/users.acl"
+            - {name: ENTRYPOINT_POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            - {name: ENTRYPOINT_POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+            - {name: ENTRYPOINT_CLUSTER_ID, value: "other/kv-everything"}
+            - {name: ENTRYPOINT_CONFIG_FILES, value: "/etc/valkey/configuration/common.conf,/etc/valkey/configuration/master.conf"}
+            - {name: ENTRYPOINT_DATA_VOLUME, value: "true"}
+            - {name: ENTRYPOINT_FAILOVER, value: "true"}
+            - {name: ENTRYPOINT_GRACE_PERIOD, value: "600s"}
+            - {name: ENTRYPOINT_KEY_FILE, value: "/run/secrets/valkey/key"}
+            - {name: ENTRYPOINT_LOCATION_FILE, value: "/etc/valkey/location/rel-valkey-data-location"}
+            - {name: ENTRYPOINT_LOG_LEVEL, value: "debug"}
+            - {name: ENTRYPOINT_MASTER, value: "kv-everything-master-0.kv-everything-master-headless.other.svc.cluster.example.org"}
+            - {name: ENTRYPOINT_PASSWORD_FILE, value: "/run/secrets/valkey/password"}
+            - {name: ENTRYPOINT_PEERS_FILE, value: "/etc/valkey/topology/peers"}
+            - {name: ENTRYPOINT_PEER_SERVICES, value: "kv-everything-master-headless.other.svc.cluster.example.org,kv-everything-replica-headless.other.svc.cluster.example.org"}
+            - {name: ENTRYPOINT_PERSISTENCE, value: "aof"}
+            - {name: ENTRYPOINT_PREVIOUS_SERVICES, value: "kv-everything-cluster-headless.other.svc.cluster.example.org"}
+            - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":6380"}
+            - {name: ENTRYPOINT_ROLE, value: "master"}
+            - {name: ENTRYPOINT_USERS_FILES, value: "/run/secrets/users/values/users.acl"}
             - name: NUMBER
               value: "1000000"
             - name: "YES"
@@ -724,18 +661,10 @@ spec:
             - secretRef:
                 name: "env"
           ports:
-            - name: valkey
-              containerPort: 6379
-              protocol: TCP
-            - name: proxy
-              containerPort: 6380
-              protocol: TCP
-            - name: http
-              containerPort: 9121
-              protocol: TCP
-            - name: control
-              containerPort: 9122
-              protocol: TCP
+            - {name: valkey, containerPort: 6379, protocol: TCP}
+            - {name: proxy, containerPort: 6380, protocol: TCP}
+            - {name: http, containerPort: 9121, protocol: TCP}
+            - {name: control, containerPort: 9122, protocol: TCP}
           readinessProbe:
             exec:
               command:
@@ -743,9 +672,7 @@ spec:
               - check
               - ready
           startupProbe:
-            httpGet:
-              path: /startup
-              port: http
+            httpGet: {path: /startup, port: http}
             failureThreshold: 900
             periodSeconds: 2
             timeoutSeconds: 2
@@ -760,28 +687,14 @@ spec:
               cpu: 1
               memory: 2Gi
           volumeMounts:
-            - name: entrypoint
-              mountPath: /opt/entrypoint
-              readOnly: true
-            - name: data
-              mountPath: /data
-            - name: run
-              mountPath: /run/valkey
-            - name: location
-              mountPath: /etc/valkey/location
-              readOnly: true
-            - name: configuration
-              mountPath: /etc/valkey/configuration
-              readOnly: true
-            - name: topology
-              mountPath: /etc/valkey/topology
-              readOnly: true
-            - name: secrets
-              mountPath: /run/secrets/valkey
-              readOnly: true
-            - name: users
-              mountPath: /run/secrets/users
-              readOnly: true
+            - {name: entrypoint, mountPath: /opt/entrypoint, readOnly: true}
+            - {name: data, mountPath: /data}
+            - {name: run, mountPath: /run/valkey}
+            - {name: location, mountPath: /etc/valkey/location, readOnly: true}
+            - {name: configuration, mountPath: /etc/valkey/configuration, readOnly: true}
+            - {name: topology, mountPath: /etc/valkey/topology, readOnly: true}
+            - {name: secrets, mountPath: /run/secrets/valkey, readOnly: true}
+            - {name: users, mountPath: /run/secrets/users, readOnly: true}
             - mountPath: /scratch
               name: scratch
         - args:
@@ -797,43 +710,31 @@ spec:
         - name: entrypoint
           emptyDir: {}
         - name: run
-          emptyDir:
-            medium: Memory
-            sizeLimit: 16Mi
+          emptyDir: {medium: Memory, sizeLimit: 16Mi}
         - name: location
-          secret:
-            secretName: "rel-valkey-data-location"
-            optional: true
+          secret: {secretName: "rel-valkey-data-location", optional: true}
         - name: configuration
           projected:
             sources:
-              - configMap:
-                  name: "kv-everything-configuration"
+              - configMap: {name: "kv-everything-configuration"}
         - name: topology
-          configMap:
-            name: "kv-everything-topology"
+          configMap: {name: "kv-everything-topology"}
         - name: secrets
           projected:
             sources:
               - secret:
                   name: "kv-everything-key"
-                  items:
-                    - key: token
-                      path: key
+                  items: [{key: token, path: key}]
               - secret:
                   name: "kv-everything"
-                  items:
-                    - key: "valkey-password"
-                      path: password
+                  items: [{key: "valkey-password", path: password}]
         - name: users
           projected:
             sources:
               - secret:
                   name: "kv-everything-users"
                   optional: true
-                  items:
-                    - key: users.acl
-                      path: values/users.acl
+                  items: [{key: users.acl, path: values/users.acl}]
         - emptyDir: {}
           name: scratch
   volumeClaimTemplates:
@@ -933,34 +834,26 @@ spec:
               - key: disk
                 operator: Exists
       topologySpreadConstraints:
-        - labelSelector:
-            matchExpressions:
-            - key: app.kubernetes.io/component
-              operator: In
-              values:
-              - master
-              - replica
-            matchLabels:
-              app.kubernetes.io/instance: rel
-              app.kubernetes.io/name: kv
-              helm-valkey.github.io/fullname: kv-everything
+        - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: DoNotSchedule
-        - labelSelector:
-            matchExpressions:
-            - key: app.kubernetes.io/component
-              operator: In
-              values:
-              - master
-              - replica
+          labelSelector:
             matchLabels:
-              app.kubernetes.io/instance: rel
-              app.kubernetes.io/name: kv
-              helm-valkey.github.io/fullname: kv-everything
+              app.kubernetes.io/instance: "rel"
+              app.kubernetes.io/name: "kv"
+              helm-valkey.github.io/fullname: "kv-everything"
+            matchExpressions:
+              - {key: app.kubernetes.io/component, operator: In, values: [master, replica]}
+        - topologyKey: kubernetes.io/hostname
           maxSkew: 1
-          topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: DoNotSchedule
+          labelSelector:
+            matchLabels:
+              app.kubernetes.io/instance: "rel"
+              app.kubernetes.io/name: "kv"
+              helm-valkey.github.io/fullname: "kv-everything"
+            matchExpressions:
+              - {key: app.kubernetes.io/component, operator: In, values: [master, replica]}
       nodeSelector:
         disk: "1"
       tolerations:
@@ -997,8 +890,7 @@ spec:
               cpu: 10m
               memory: 16Mi
           volumeMounts:
-            - name: entrypoint
-              mountPath: /opt/entrypoint
+            - {name: entrypoint, mountPath: /opt/entrypoint}
         - image: example.org/wait:1
           name: wait
           securityContext:
@@ -1024,46 +916,24 @@ spec:
             seccompProfile:
               type: RuntimeDefault
           env:
-            - name: ENTRYPOINT_POD_NAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            - name: ENTRYPOINT_POD_IP
-              valueFrom:
-                fieldRef:
-                  fieldPath: status.podIP
-            - name: ENTRYPOINT_CLUSTER_ID
-              value: "other/kv-everything"
-            - name: ENTRYPOINT_CONFIG_FILES
-              value: "/etc/valkey/configuration/common.conf,/etc/valkey/configuration/replica.conf"
-            - name: ENTRYPOINT_FAILOVER
-              value: "true"
-            - name: ENTRYPOINT_GRACE_PERIOD
-              value: "600s"
-            - name: ENTRYPOINT_KEY_FILE
-              value: "/run/secrets/valkey/key"
-            - name: ENTRYPOINT_LOCATION_FILE
-              value: "/etc/valkey/location/rel-valkey-data-location"
-            - name: ENTRYPOINT_LOG_LEVEL
-              value: "debug"
-            - name: ENTRYPOINT_MASTER
-              value: "kv-everything-master-0.kv-everything-master-headless.other.svc.cluster.example.org"
-            - name: ENTRYPOINT_PASSWORD_FILE
-              value: "/run/secrets/valkey/password"
-            - name: ENTRYPOINT_PEERS_FILE
-              value: "/etc/valkey/topology/peers"
-            - name: ENTRYPOINT_PEER_SERVICES
-              value: "kv-everything-master-headless.other.svc.cluster.example.org,kv-everything-replica-headless.other.svc.cluster.example.org"
-            - name: ENTRYPOINT_PERSISTENCE
-              value: "rdb"
-            - name: ENTRYPOINT_PREVIOUS_SERVICES
-              value: "kv-everything-cluster-headless.other.svc.cluster.example.org"
-            - name: ENTRYPOINT_PROXY_ADDRESS
-              value: ":6380"
-            - name: ENTRYPOINT_ROLE
-              value: "replica"
-            - name: ENTRYPOINT_USERS_FILES
-              value: "/run/secrets/users/values/users.acl"
+            - {name: ENTRYPOINT_POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            - {name: ENTRYPOINT_POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+            - {name: ENTRYPOINT_CLUSTER_ID, value: "other/kv-everything"}
+            - {name: ENTRYPOINT_CONFIG_FILES, value: "/etc/valkey/configuration/common.conf,/etc/valkey/configuration/replica.conf"}
+            - {name: ENTRYPOINT_FAILOVER, value: "true"}
+            - {name: ENTRYPOINT_GRACE_PERIOD, value: "600s"}
+            - {name: ENTRYPOINT_KEY_FILE, value: "/run/secrets/valkey/key"}
+            - {name: ENTRYPOINT_LOCATION_FILE, value: "/etc/valkey/location/rel-valkey-data-location"}
+            - {name: ENTRYPOINT_LOG_LEVEL, value: "debug"}
+            - {name: ENTRYPOINT_MASTER, value: "kv-everything-master-0.kv-everything-master-headless.other.svc.cluster.example.org"}
+            - {name: ENTRYPOINT_PASSWORD_FILE, value: "/run/secrets/valkey/password"}
+            - {name: ENTRYPOINT_PEERS_FILE, value: "/etc/valkey/topology/peers"}
+            - {name: ENTRYPOINT_PEER_SERVICES, value: "kv-everything-master-headless.other.svc.cluster.example.org,kv-everything-replica-headless.other.svc.cluster.example.org"}
+            - {name: ENTRYPOINT_PERSISTENCE, value: "rdb"}
+            - {name: ENTRYPOINT_PREVIOUS_SERVICES, value: "kv-everything-cluster-headless.other.svc.cluster.example.org"}
+            - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":6380"}
+            - {name: ENTRYPOINT_ROLE, value: "replica"}
+            - {name: ENTRYPOINT_USERS_FILES, value: "/run/secrets/users/values/users.acl"}
             - name: NUMBER
               value: "1000000"
             - name: "YES"
@@ -1078,18 +948,10 @@ spec:
             - secretRef:
                 name: "env"
           ports:
-            - name: valkey
-              containerPort: 6379
-              protocol: TCP
-            - name: proxy
-              containerPort: 6380
-              protocol: TCP
-            - name: http
-              containerPort: 9121
-              protocol: TCP
-            - name: control
-              containerPort: 9122
-              protocol: TCP
+            - {name: valkey, containerPort: 6379, protocol: TCP}
+            - {name: proxy, containerPort: 6380, protocol: TCP}
+            - {name: http, containerPort: 9121, protocol: TCP}
+            - {name: control, containerPort: 9122, protocol: TCP}
           readinessProbe:
             exec:
               command:
@@ -1097,9 +959,7 @@ spec:
               - check
               - ready
           startupProbe:
-            httpGet:
-              path: /startup
-              port: http
+            httpGet: {path: /startup, port: http}
             failureThreshold: 900
             periodSeconds: 2
             timeoutSeconds: 2
@@ -1114,28 +974,14 @@ spec:
               cpu: 1
               memory: 2Gi
           volumeMounts:
-            - name: entrypoint
-              mountPath: /opt/entrypoint
-              readOnly: true
-            - name: data
-              mountPath: /data
-            - name: run
-              mountPath: /run/valkey
-            - name: location
-              mountPath: /etc/valkey/location
-              readOnly: true
-            - name: configuration
-              mountPath: /etc/valkey/configuration
-              readOnly: true
-            - name: topology
-              mountPath: /etc/valkey/topology
-              readOnly: true
-            - name: secrets
-              mountPath: /run/secrets/valkey
-              readOnly: true
-            - name: users
-              mountPath: /run/secrets/users
-              readOnly: true
+            - {name: entrypoint, mountPath: /opt/entrypoint, readOnly: true}
+            - {name: data, mountPath: /data}
+            - {name: run, mountPath: /run/valkey}
+            - {name: location, mountPath: /etc/valkey/location, readOnly: true}
+            - {name: configuration, mountPath: /etc/valkey/configuration, readOnly: true}
+            - {name: topology, mountPath: /etc/valkey/topology, readOnly: true}
+            - {name: secrets, mountPath: /run/secrets/valkey, readOnly: true}
+            - {name: users, mountPath: /run/secrets/users, readOnly: true}
             - mountPath: /scratch
               name: scratch
         - args:
@@ -1151,43 +997,31 @@ spec:
         - name: entrypoint
           emptyDir: {}
         - name: run
-          emptyDir:
-            medium: Memory
-            sizeLimit: 16Mi
+          emptyDir: {medium: Memory, sizeLimit: 16Mi}
         - name: location
-          secret:
-            secretName: "rel-valkey-data-location"
-            optional: true
+          secret: {secretName: "rel-valkey-data-location", optional: true}
         - name: configuration
           projected:
             sources:
-              - configMap:
-                  name: "kv-everything-configuration"
+              - configMap: {name: "kv-everything-configuration"}
         - name: topology
-          configMap:
-            name: "kv-everything-topology"
+          configMap: {name: "kv-everything-topology"}
         - name: secrets
           projected:
             sources:
               - secret:
                   name: "kv-everything-key"
-                  items:
-                    - key: token
-                      path: key
+                  items: [{key: token, path: key}]
               - secret:
                   name: "kv-everything"
-                  items:
-                    - key: "valkey-password"
-                      path: password
+                  items: [{key: "valkey-password", path: password}]
         - name: users
           projected:
             sources:
               - secret:
                   name: "kv-everything-users"
                   optional: true
-                  items:
-                    - key: users.acl
-                      path: values/users.acl
+                  items: [{key: users.acl, path: values/users.acl}]
         - name: data
           emptyDir:
             sizeLimit: 8Gi
@@ -1268,15 +1102,11 @@ spec:
           memory: 16Mi
       terminationMessagePolicy: FallbackToLogsOnError
       volumeMounts:
-        - name: secrets
-          mountPath: /run/secrets/valkey
-          readOnly: true
+        - {name: secrets, mountPath: /run/secrets/valkey, readOnly: true}
   volumes:
     - name: secrets
       projected:
         sources:
           - secret:
               name: "kv-everything-key"
-              items:
-                - key: token
-                  path: key
+              items: [{key: token, path: key}]

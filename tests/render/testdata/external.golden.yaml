@@ -19,29 +19,19 @@ spec:
       app.kubernetes.io/name: "valkey"
       helm-valkey.github.io/fullname: "rel-valkey"
     matchExpressions:
-      - key: app.kubernetes.io/component
-        operator: In
-        values: [cluster, master, replica, sentinel]
-  policyTypes:
-    - Ingress
-    - Egress
+      - {key: app.kubernetes.io/component, operator: In, values: [cluster, master, replica, sentinel]}
+  policyTypes: [Ingress, Egress]
   ingress:
     # Clients, and replication
     - ports:
-        - port: 6379
-          protocol: TCP
-        - port: 6380
-          protocol: TCP
-        - port: 4143
-          protocol: TCP
-        - port: 15008
-          protocol: TCP
+        - {port: 6379, protocol: TCP}
+        - {port: 6380, protocol: TCP}
+        - {port: 4143, protocol: TCP}
+        - {port: 15008, protocol: TCP}
     # The pods ask each other
     - ports:
-        - port: 9122
-          protocol: TCP
-        - port: 16379
-          protocol: TCP
+        - {port: 9122, protocol: TCP}
+        - {port: 16379, protocol: TCP}
       from:
         - podSelector:
             matchLabels:
@@ -49,13 +39,10 @@ spec:
               app.kubernetes.io/name: "valkey"
               helm-valkey.github.io/fullname: "rel-valkey"
             matchExpressions:
-              - key: app.kubernetes.io/component
-                operator: In
-                values: [cluster, master, replica, sentinel]
+              - {key: app.kubernetes.io/component, operator: In, values: [cluster, master, replica, sentinel]}
     # Metrics
     - ports:
-        - port: 9121
-          protocol: TCP
+        - {port: 9121, protocol: TCP}
       from:
         - podSelector:
             matchLabels:
@@ -63,9 +50,7 @@ spec:
               app.kubernetes.io/name: "valkey"
               helm-valkey.github.io/fullname: "rel-valkey"
             matchExpressions:
-              - key: app.kubernetes.io/component
-                operator: In
-                values: [cluster, master, replica, sentinel]
+              - {key: app.kubernetes.io/component, operator: In, values: [cluster, master, replica, sentinel]}
         # The kubelet's probes: with Istio's ambient mode they come from these addresses
         - ipBlock:
             cidr: 169.254.7.127/32
@@ -74,30 +59,19 @@ spec:
   egress:
     # Names
     - ports:
-        - port: 53
-          protocol: UDP
-        - port: 53
-          protocol: TCP
-        - port: 5353
-          protocol: UDP
-        - port: 5353
-          protocol: TCP
-        - port: 8053
-          protocol: UDP
-        - port: 8053
-          protocol: TCP
+        - {port: 53, protocol: UDP}
+        - {port: 53, protocol: TCP}
+        - {port: 5353, protocol: UDP}
+        - {port: 5353, protocol: TCP}
+        - {port: 8053, protocol: UDP}
+        - {port: 8053, protocol: TCP}
     # Each other
     - ports:
-        - port: 6379
-          protocol: TCP
-        - port: 9122
-          protocol: TCP
-        - port: 16379
-          protocol: TCP
-        - port: 4143
-          protocol: TCP
-        - port: 15008
-          protocol: TCP
+        - {port: 6379, protocol: TCP}
+        - {port: 9122, protocol: TCP}
+        - {port: 16379, protocol: TCP}
+        - {port: 4143, protocol: TCP}
+        - {port: 15008, protocol: TCP}
       to:
         - podSelector:
             matchLabels:
@@ -105,13 +79,10 @@ spec:
               app.kubernetes.io/name: "valkey"
               helm-valkey.github.io/fullname: "rel-valkey"
             matchExpressions:
-              - key: app.kubernetes.io/component
-                operator: In
-                values: [cluster, master, replica, sentinel]
+              - {key: app.kubernetes.io/component, operator: In, values: [cluster, master, replica, sentinel]}
     # The server whose data this release takes over
     - ports:
-        - port: 6379
-          protocol: TCP
+        - {port: 6379, protocol: TCP}
 ---
 # Source: valkey/templates/tasks-networkpolicy.yaml
 apiVersion: networking.k8s.io/v1
@@ -132,27 +103,17 @@ spec:
       app.kubernetes.io/instance: "rel"
       helm-valkey.github.io/fullname: "rel-valkey"
     matchExpressions:
-      - key: app.kubernetes.io/component
-        operator: In
-        values: [backup, shrink, test]
-  policyTypes:
-    - Ingress
-    - Egress
+      - {key: app.kubernetes.io/component, operator: In, values: [backup, shrink, test]}
+  policyTypes: [Ingress, Egress]
   egress:
     # Names
     - ports:
-        - port: 53
-          protocol: UDP
-        - port: 53
-          protocol: TCP
-        - port: 5353
-          protocol: UDP
-        - port: 5353
-          protocol: TCP
-        - port: 8053
-          protocol: UDP
-        - port: 8053
-          protocol: TCP
+        - {port: 53, protocol: UDP}
+        - {port: 53, protocol: TCP}
+        - {port: 5353, protocol: UDP}
+        - {port: 5353, protocol: TCP}
+        - {port: 8053, protocol: UDP}
+        - {port: 8053, protocol: TCP}
     # The release's pods
     - to:
         - podSelector:
@@ -354,18 +315,9 @@ spec:
     app.kubernetes.io/name: "valkey"
     helm-valkey.github.io/fullname: "rel-valkey"
   ports:
-    - name: valkey
-      port: 6379
-      targetPort: valkey
-      protocol: TCP
-    - name: http
-      port: 9121
-      targetPort: http
-      protocol: TCP
-    - name: control
-      port: 9122
-      targetPort: control
-      protocol: TCP
+    - {name: valkey, port: 6379, targetPort: valkey, protocol: TCP}
+    - {name: http, port: 9121, targetPort: http, protocol: TCP}
+    - {name: control, port: 9122, targetPort: control, protocol: TCP}
 ---
 # Source: valkey/templates/master-service.yaml
 apiVersion: v1
@@ -418,18 +370,9 @@ spec:
     app.kubernetes.io/name: "valkey"
     helm-valkey.github.io/fullname: "rel-valkey"
   ports:
-    - name: valkey
-      port: 6379
-      targetPort: valkey
-      protocol: TCP
-    - name: http
-      port: 9121
-      targetPort: http
-      protocol: TCP
-    - name: control
-      port: 9122
-      targetPort: control
-      protocol: TCP
+    - {name: valkey, port: 6379, targetPort: valkey, protocol: TCP}
+    - {name: http, port: 9121, targetPort: http, protocol: TCP}
+    - {name: control, port: 9122, targetPort: control, protocol: TCP}
 ---
 # Source: valkey/templates/replica-service.yaml
 apiVersion: v1
@@ -529,38 +472,28 @@ spec:
                     app.kubernetes.io/name: "valkey"
                     helm-valkey.github.io/fullname: "rel-valkey"
                   matchExpressions:
-                    - key: app.kubernetes.io/component
-                      operator: In
-                      values: [master, replica]
+                    - {key: app.kubernetes.io/component, operator: In, values: [master, replica]}
       topologySpreadConstraints:
-        - labelSelector:
-            matchExpressions:
-            - key: app.kubernetes.io/component
-              operator: In
-              values:
-              - master
-              - replica
-            matchLabels:
-              app.kubernetes.io/instance: rel
-              app.kubernetes.io/name: valkey
-              helm-valkey.github.io/fullname: rel-valkey
+        - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
-        - labelSelector:
-            matchExpressions:
-            - key: app.kubernetes.io/component
-              operator: In
-              values:
-              - master
-              - replica
+          labelSelector:
             matchLabels:
-              app.kubernetes.io/instance: rel
-              app.kubernetes.io/name: valkey
-              helm-valkey.github.io/fullname: rel-valkey
+              app.kubernetes.io/instance: "rel"
+              app.kubernetes.io/name: "valkey"
+              helm-valkey.github.io/fullname: "rel-valkey"
+            matchExpressions:
+              - {key: app.kubernetes.io/component, operator: In, values: [master, replica]}
+        - topologyKey: kubernetes.io/hostname
           maxSkew: 1
-          topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app.kubernetes.io/instance: "rel"
+              app.kubernetes.io/name: "valkey"
+              helm-valkey.github.io/fullname: "rel-valkey"
+            matchExpressions:
+              - {key: app.kubernetes.io/component, operator: In, values: [master, replica]}
       initContainers:
         - name: entrypoint
           image: "ghcr.io/helm-valkey/entrypoint:0.1.0"
@@ -583,8 +516,7 @@ spec:
               cpu: 10m
               memory: 16Mi
           volumeMounts:
-            - name: entrypoint
-              mountPath: /opt/entrypoint
+            - {name: entrypoint, mountPath: /opt/entrypoint}
       containers:
         - name: valkey
           image: "docker.io/valkey/valkey:9.1"
@@ -603,81 +535,43 @@ spec:
             seccompProfile:
               type: RuntimeDefault
           env:
-            - name: ENTRYPOINT_POD_NAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            - name: ENTRYPOINT_POD_IP
-              valueFrom:
-                fieldRef:
-                  fieldPath: status.podIP
-            - name: ENTRYPOINT_CLUSTER_ID
-              value: "space/rel-valkey"
-            - name: ENTRYPOINT_CONFIG_FILES
-              value: "/etc/valkey/configuration/common.conf,/etc/valkey/configuration/master.conf"
-            - name: ENTRYPOINT_DATA_VOLUME
-              value: "true"
-            - name: ENTRYPOINT_EXTERNAL_MASTER
-              value: "old-redis-master.legacy.svc.cluster.local:6379"
-            - name: ENTRYPOINT_EXTERNAL_PASSWORD_FILE
-              value: "/run/secrets/external/password"
-            - name: ENTRYPOINT_EXTERNAL_USERNAME
-              value: "copier"
-            - name: ENTRYPOINT_GRACE_PERIOD
-              value: "600s"
-            - name: ENTRYPOINT_KEY_FILE
-              value: "/run/secrets/valkey/key"
-            - name: ENTRYPOINT_LOCATION_FILE
-              value: "/etc/valkey/location/rel-valkey-data-location"
-            - name: ENTRYPOINT_MASTER
-              value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PASSWORD_FILE
-              value: "/run/secrets/valkey/password"
-            - name: ENTRYPOINT_PEERS_FILE
-              value: "/etc/valkey/topology/peers"
-            - name: ENTRYPOINT_PEER_SERVICES
-              value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PERSISTENCE
-              value: "aof"
-            - name: ENTRYPOINT_PREVIOUS_SERVICES
-              value: "rel-valkey-cluster-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PROXY_ADDRESS
-              value: ":6380"
-            - name: ENTRYPOINT_ROLE
-              value: "master"
-            - name: ENTRYPOINT_USERS_FILES
-              value: "/run/secrets/users/values/users.acl"
+            - {name: ENTRYPOINT_POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            - {name: ENTRYPOINT_POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+            - {name: ENTRYPOINT_CLUSTER_ID, value: "space/rel-valkey"}
+            - {name: ENTRYPOINT_CONFIG_FILES, value: "/etc/valkey/configuration/common.conf,/etc/valkey/configuration/master.conf"}
+            - {name: ENTRYPOINT_DATA_VOLUME, value: "true"}
+            - {name: ENTRYPOINT_EXTERNAL_MASTER, value: "old-redis-master.legacy.svc.cluster.local:6379"}
+            - {name: ENTRYPOINT_EXTERNAL_PASSWORD_FILE, value: "/run/secrets/external/password"}
+            - {name: ENTRYPOINT_EXTERNAL_USERNAME, value: "copier"}
+            - {name: ENTRYPOINT_GRACE_PERIOD, value: "600s"}
+            - {name: ENTRYPOINT_KEY_FILE, value: "/run/secrets/valkey/key"}
+            - {name: ENTRYPOINT_LOCATION_FILE, value: "/etc/valkey/location/rel-valkey-data-location"}
+            - {name: ENTRYPOINT_MASTER, value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PASSWORD_FILE, value: "/run/secrets/valkey/password"}
+            - {name: ENTRYPOINT_PEERS_FILE, value: "/etc/valkey/topology/peers"}
+            - {name: ENTRYPOINT_PEER_SERVICES, value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PERSISTENCE, value: "aof"}
+            - {name: ENTRYPOINT_PREVIOUS_SERVICES, value: "rel-valkey-cluster-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":6380"}
+            - {name: ENTRYPOINT_ROLE, value: "master"}
+            - {name: ENTRYPOINT_USERS_FILES, value: "/run/secrets/users/values/users.acl"}
           ports:
-            - name: valkey
-              containerPort: 6379
-              protocol: TCP
-            - name: proxy
-              containerPort: 6380
-              protocol: TCP
-            - name: http
-              containerPort: 9121
-              protocol: TCP
-            - name: control
-              containerPort: 9122
-              protocol: TCP
+            - {name: valkey, containerPort: 6379, protocol: TCP}
+            - {name: proxy, containerPort: 6380, protocol: TCP}
+            - {name: http, containerPort: 9121, protocol: TCP}
+            - {name: control, containerPort: 9122, protocol: TCP}
           livenessProbe:
-            httpGet:
-              path: /live
-              port: http
+            httpGet: {path: /live, port: http}
             failureThreshold: 3
             periodSeconds: 10
             timeoutSeconds: 5
           readinessProbe:
-            httpGet:
-              path: /ready
-              port: http
+            httpGet: {path: /ready, port: http}
             failureThreshold: 2
             periodSeconds: 1
             timeoutSeconds: 2
           startupProbe:
-            httpGet:
-              path: /startup
-              port: http
+            httpGet: {path: /startup, port: http}
             failureThreshold: 180
             periodSeconds: 2
             timeoutSeconds: 2
@@ -686,78 +580,48 @@ spec:
               cpu: 100m
               memory: 256Mi
           volumeMounts:
-            - name: entrypoint
-              mountPath: /opt/entrypoint
-              readOnly: true
-            - name: data
-              mountPath: /data
-            - name: run
-              mountPath: /run/valkey
-            - name: location
-              mountPath: /etc/valkey/location
-              readOnly: true
-            - name: configuration
-              mountPath: /etc/valkey/configuration
-              readOnly: true
-            - name: topology
-              mountPath: /etc/valkey/topology
-              readOnly: true
-            - name: secrets
-              mountPath: /run/secrets/valkey
-              readOnly: true
-            - name: users
-              mountPath: /run/secrets/users
-              readOnly: true
-            - name: external-password
-              mountPath: /run/secrets/external
-              readOnly: true
+            - {name: entrypoint, mountPath: /opt/entrypoint, readOnly: true}
+            - {name: data, mountPath: /data}
+            - {name: run, mountPath: /run/valkey}
+            - {name: location, mountPath: /etc/valkey/location, readOnly: true}
+            - {name: configuration, mountPath: /etc/valkey/configuration, readOnly: true}
+            - {name: topology, mountPath: /etc/valkey/topology, readOnly: true}
+            - {name: secrets, mountPath: /run/secrets/valkey, readOnly: true}
+            - {name: users, mountPath: /run/secrets/users, readOnly: true}
+            - {name: external-password, mountPath: /run/secrets/external, readOnly: true}
       volumes:
         - name: entrypoint
           emptyDir: {}
         - name: run
-          emptyDir:
-            medium: Memory
-            sizeLimit: 16Mi
+          emptyDir: {medium: Memory, sizeLimit: 16Mi}
         - name: location
-          secret:
-            secretName: "rel-valkey-data-location"
-            optional: true
+          secret: {secretName: "rel-valkey-data-location", optional: true}
         - name: configuration
           projected:
             sources:
-              - configMap:
-                  name: "rel-valkey-configuration"
+              - configMap: {name: "rel-valkey-configuration"}
         - name: topology
-          configMap:
-            name: "rel-valkey-topology"
+          configMap: {name: "rel-valkey-topology"}
         - name: secrets
           projected:
             sources:
               - secret:
                   name: "rel-valkey-key"
-                  items:
-                    - key: token
-                      path: key
+                  items: [{key: token, path: key}]
               - secret:
                   name: "new-cache"
-                  items:
-                    - key: "valkey-password"
-                      path: password
+                  items: [{key: "valkey-password", path: password}]
         - name: users
           projected:
             sources:
               - secret:
                   name: "rel-valkey-users"
                   optional: true
-                  items:
-                    - key: users.acl
-                      path: values/users.acl
+                  items: [{key: users.acl, path: values/users.acl}]
         - name: external-password
           secret:
             secretName: "rel-valkey-external"
-            items:
-              - key: "password"
-                path: password
+            items: [{key: "password", path: password}]
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -845,38 +709,28 @@ spec:
                     app.kubernetes.io/name: "valkey"
                     helm-valkey.github.io/fullname: "rel-valkey"
                   matchExpressions:
-                    - key: app.kubernetes.io/component
-                      operator: In
-                      values: [master, replica]
+                    - {key: app.kubernetes.io/component, operator: In, values: [master, replica]}
       topologySpreadConstraints:
-        - labelSelector:
-            matchExpressions:
-            - key: app.kubernetes.io/component
-              operator: In
-              values:
-              - master
-              - replica
-            matchLabels:
-              app.kubernetes.io/instance: rel
-              app.kubernetes.io/name: valkey
-              helm-valkey.github.io/fullname: rel-valkey
+        - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
-        - labelSelector:
-            matchExpressions:
-            - key: app.kubernetes.io/component
-              operator: In
-              values:
-              - master
-              - replica
+          labelSelector:
             matchLabels:
-              app.kubernetes.io/instance: rel
-              app.kubernetes.io/name: valkey
-              helm-valkey.github.io/fullname: rel-valkey
+              app.kubernetes.io/instance: "rel"
+              app.kubernetes.io/name: "valkey"
+              helm-valkey.github.io/fullname: "rel-valkey"
+            matchExpressions:
+              - {key: app.kubernetes.io/component, operator: In, values: [master, replica]}
+        - topologyKey: kubernetes.io/hostname
           maxSkew: 1
-          topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app.kubernetes.io/instance: "rel"
+              app.kubernetes.io/name: "valkey"
+              helm-valkey.github.io/fullname: "rel-valkey"
+            matchExpressions:
+              - {key: app.kubernetes.io/component, operator: In, values: [master, replica]}
       initContainers:
         - name: entrypoint
           image: "ghcr.io/helm-valkey/entrypoint:0.1.0"
@@ -899,8 +753,7 @@ spec:
               cpu: 10m
               memory: 16Mi
           volumeMounts:
-            - name: entrypoint
-              mountPath: /opt/entrypoint
+            - {name: entrypoint, mountPath: /opt/entrypoint}
       containers:
         - name: valkey
           image: "docker.io/valkey/valkey:9.1"
@@ -919,73 +772,39 @@ spec:
             seccompProfile:
               type: RuntimeDefault
           env:
-            - name: ENTRYPOINT_POD_NAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            - name: ENTRYPOINT_POD_IP
-              valueFrom:
-                fieldRef:
-                  fieldPath: status.podIP
-            - name: ENTRYPOINT_CLUSTER_ID
-              value: "space/rel-valkey"
-            - name: ENTRYPOINT_CONFIG_FILES
-              value: "/etc/valkey/configuration/common.conf,/etc/valkey/configuration/replica.conf"
-            - name: ENTRYPOINT_GRACE_PERIOD
-              value: "600s"
-            - name: ENTRYPOINT_KEY_FILE
-              value: "/run/secrets/valkey/key"
-            - name: ENTRYPOINT_LOCATION_FILE
-              value: "/etc/valkey/location/rel-valkey-data-location"
-            - name: ENTRYPOINT_MASTER
-              value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PASSWORD_FILE
-              value: "/run/secrets/valkey/password"
-            - name: ENTRYPOINT_PEERS_FILE
-              value: "/etc/valkey/topology/peers"
-            - name: ENTRYPOINT_PEER_SERVICES
-              value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PERSISTENCE
-              value: "none"
-            - name: ENTRYPOINT_PREVIOUS_SERVICES
-              value: "rel-valkey-cluster-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PROXY_ADDRESS
-              value: ":6380"
-            - name: ENTRYPOINT_ROLE
-              value: "replica"
-            - name: ENTRYPOINT_USERS_FILES
-              value: "/run/secrets/users/values/users.acl"
+            - {name: ENTRYPOINT_POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            - {name: ENTRYPOINT_POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+            - {name: ENTRYPOINT_CLUSTER_ID, value: "space/rel-valkey"}
+            - {name: ENTRYPOINT_CONFIG_FILES, value: "/etc/valkey/configuration/common.conf,/etc/valkey/configuration/replica.conf"}
+            - {name: ENTRYPOINT_GRACE_PERIOD, value: "600s"}
+            - {name: ENTRYPOINT_KEY_FILE, value: "/run/secrets/valkey/key"}
+            - {name: ENTRYPOINT_LOCATION_FILE, value: "/etc/valkey/location/rel-valkey-data-location"}
+            - {name: ENTRYPOINT_MASTER, value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PASSWORD_FILE, value: "/run/secrets/valkey/password"}
+            - {name: ENTRYPOINT_PEERS_FILE, value: "/etc/valkey/topology/peers"}
+            - {name: ENTRYPOINT_PEER_SERVICES, value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PERSISTENCE, value: "none"}
+            - {name: ENTRYPOINT_PREVIOUS_SERVICES, value: "rel-valkey-cluster-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":6380"}
+            - {name: ENTRYPOINT_ROLE, value: "replica"}
+            - {name: ENTRYPOINT_USERS_FILES, value: "/run/secrets/users/values/users.acl"}
           ports:
-            - name: valkey
-              containerPort: 6379
-              protocol: TCP
-            - name: proxy
-              containerPort: 6380
-              protocol: TCP
-            - name: http
-              containerPort: 9121
-              protocol: TCP
-            - name: control
-              containerPort: 9122
-              protocol: TCP
+            - {name: valkey, containerPort: 6379, protocol: TCP}
+            - {name: proxy, containerPort: 6380, protocol: TCP}
+            - {name: http, containerPort: 9121, protocol: TCP}
+            - {name: control, containerPort: 9122, protocol: TCP}
           livenessProbe:
-            httpGet:
-              path: /live
-              port: http
+            httpGet: {path: /live, port: http}
             failureThreshold: 3
             periodSeconds: 10
             timeoutSeconds: 5
           readinessProbe:
-            httpGet:
-              path: /ready
-              port: http
+            httpGet: {path: /ready, port: http}
             failureThreshold: 2
             periodSeconds: 1
             timeoutSeconds: 2
           startupProbe:
-            httpGet:
-              path: /startup
-              port: http
+            httpGet: {path: /startup, port: http}
             failureThreshold: 180
             periodSeconds: 2
             timeoutSeconds: 2
@@ -994,69 +813,43 @@ spec:
               cpu: 100m
               memory: 256Mi
           volumeMounts:
-            - name: entrypoint
-              mountPath: /opt/entrypoint
-              readOnly: true
-            - name: data
-              mountPath: /data
-            - name: run
-              mountPath: /run/valkey
-            - name: location
-              mountPath: /etc/valkey/location
-              readOnly: true
-            - name: configuration
-              mountPath: /etc/valkey/configuration
-              readOnly: true
-            - name: topology
-              mountPath: /etc/valkey/topology
-              readOnly: true
-            - name: secrets
-              mountPath: /run/secrets/valkey
-              readOnly: true
-            - name: users
-              mountPath: /run/secrets/users
-              readOnly: true
+            - {name: entrypoint, mountPath: /opt/entrypoint, readOnly: true}
+            - {name: data, mountPath: /data}
+            - {name: run, mountPath: /run/valkey}
+            - {name: location, mountPath: /etc/valkey/location, readOnly: true}
+            - {name: configuration, mountPath: /etc/valkey/configuration, readOnly: true}
+            - {name: topology, mountPath: /etc/valkey/topology, readOnly: true}
+            - {name: secrets, mountPath: /run/secrets/valkey, readOnly: true}
+            - {name: users, mountPath: /run/secrets/users, readOnly: true}
       volumes:
         - name: entrypoint
           emptyDir: {}
         - name: run
-          emptyDir:
-            medium: Memory
-            sizeLimit: 16Mi
+          emptyDir: {medium: Memory, sizeLimit: 16Mi}
         - name: location
-          secret:
-            secretName: "rel-valkey-data-location"
-            optional: true
+          secret: {secretName: "rel-valkey-data-location", optional: true}
         - name: configuration
           projected:
             sources:
-              - configMap:
-                  name: "rel-valkey-configuration"
+              - configMap: {name: "rel-valkey-configuration"}
         - name: topology
-          configMap:
-            name: "rel-valkey-topology"
+          configMap: {name: "rel-valkey-topology"}
         - name: secrets
           projected:
             sources:
               - secret:
                   name: "rel-valkey-key"
-                  items:
-                    - key: token
-                      path: key
+                  items: [{key: token, path: key}]
               - secret:
                   name: "new-cache"
-                  items:
-                    - key: "valkey-password"
-                      path: password
+                  items: [{key: "valkey-password", path: password}]
         - name: users
           projected:
             sources:
               - secret:
                   name: "rel-valkey-users"
                   optional: true
-                  items:
-                    - key: users.acl
-                      path: values/users.acl
+                  items: [{key: users.acl, path: values/users.acl}]
         - name: data
           emptyDir:
             sizeLimit: 8Gi
@@ -1125,15 +918,11 @@ spec:
           memory: 16Mi
       terminationMessagePolicy: FallbackToLogsOnError
       volumeMounts:
-        - name: secrets
-          mountPath: /run/secrets/valkey
-          readOnly: true
+        - {name: secrets, mountPath: /run/secrets/valkey, readOnly: true}
   volumes:
     - name: secrets
       projected:
         sources:
           - secret:
               name: "rel-valkey-key"
-              items:
-                - key: token
-                  path: key
+              items: [{key: token, path: key}]

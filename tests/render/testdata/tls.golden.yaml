@@ -19,35 +19,22 @@ spec:
       app.kubernetes.io/name: "valkey"
       helm-valkey.github.io/fullname: "rel-valkey"
     matchExpressions:
-      - key: app.kubernetes.io/component
-        operator: In
-        values: [cluster, master, replica, sentinel]
-  policyTypes:
-    - Ingress
-    - Egress
+      - {key: app.kubernetes.io/component, operator: In, values: [cluster, master, replica, sentinel]}
+  policyTypes: [Ingress, Egress]
   ingress:
     # Clients, and replication
     - ports:
-        - port: 6379
-          protocol: TCP
-        - port: 6380
-          protocol: TCP
-        - port: 26379
-          protocol: TCP
-        - port: 6390
-          protocol: TCP
-        - port: 26390
-          protocol: TCP
-        - port: 4143
-          protocol: TCP
-        - port: 15008
-          protocol: TCP
+        - {port: 6379, protocol: TCP}
+        - {port: 6380, protocol: TCP}
+        - {port: 26379, protocol: TCP}
+        - {port: 6390, protocol: TCP}
+        - {port: 26390, protocol: TCP}
+        - {port: 4143, protocol: TCP}
+        - {port: 15008, protocol: TCP}
     # The pods ask each other
     - ports:
-        - port: 9122
-          protocol: TCP
-        - port: 16379
-          protocol: TCP
+        - {port: 9122, protocol: TCP}
+        - {port: 16379, protocol: TCP}
       from:
         - podSelector:
             matchLabels:
@@ -55,9 +42,7 @@ spec:
               app.kubernetes.io/name: "valkey"
               helm-valkey.github.io/fullname: "rel-valkey"
             matchExpressions:
-              - key: app.kubernetes.io/component
-                operator: In
-                values: [cluster, master, replica, sentinel]
+              - {key: app.kubernetes.io/component, operator: In, values: [cluster, master, replica, sentinel]}
         - podSelector:
             matchLabels:
               app.kubernetes.io/component: backup
@@ -66,8 +51,7 @@ spec:
               helm-valkey.github.io/fullname: rel-valkey
     # Metrics
     - ports:
-        - port: 9121
-          protocol: TCP
+        - {port: 9121, protocol: TCP}
       from:
         - podSelector:
             matchLabels:
@@ -75,9 +59,7 @@ spec:
               app.kubernetes.io/name: "valkey"
               helm-valkey.github.io/fullname: "rel-valkey"
             matchExpressions:
-              - key: app.kubernetes.io/component
-                operator: In
-                values: [cluster, master, replica, sentinel]
+              - {key: app.kubernetes.io/component, operator: In, values: [cluster, master, replica, sentinel]}
         # The kubelet's probes: with Istio's ambient mode they come from these addresses
         - ipBlock:
             cidr: 169.254.7.127/32
@@ -86,36 +68,22 @@ spec:
   egress:
     # Names
     - ports:
-        - port: 53
-          protocol: UDP
-        - port: 53
-          protocol: TCP
-        - port: 5353
-          protocol: UDP
-        - port: 5353
-          protocol: TCP
-        - port: 8053
-          protocol: UDP
-        - port: 8053
-          protocol: TCP
+        - {port: 53, protocol: UDP}
+        - {port: 53, protocol: TCP}
+        - {port: 5353, protocol: UDP}
+        - {port: 5353, protocol: TCP}
+        - {port: 8053, protocol: UDP}
+        - {port: 8053, protocol: TCP}
     # Each other
     - ports:
-        - port: 6379
-          protocol: TCP
-        - port: 9122
-          protocol: TCP
-        - port: 16379
-          protocol: TCP
-        - port: 26379
-          protocol: TCP
-        - port: 6390
-          protocol: TCP
-        - port: 26390
-          protocol: TCP
-        - port: 4143
-          protocol: TCP
-        - port: 15008
-          protocol: TCP
+        - {port: 6379, protocol: TCP}
+        - {port: 9122, protocol: TCP}
+        - {port: 16379, protocol: TCP}
+        - {port: 26379, protocol: TCP}
+        - {port: 6390, protocol: TCP}
+        - {port: 26390, protocol: TCP}
+        - {port: 4143, protocol: TCP}
+        - {port: 15008, protocol: TCP}
       to:
         - podSelector:
             matchLabels:
@@ -123,13 +91,10 @@ spec:
               app.kubernetes.io/name: "valkey"
               helm-valkey.github.io/fullname: "rel-valkey"
             matchExpressions:
-              - key: app.kubernetes.io/component
-                operator: In
-                values: [cluster, master, replica, sentinel]
+              - {key: app.kubernetes.io/component, operator: In, values: [cluster, master, replica, sentinel]}
     # The bucket with the backup to begin with
     - ports:
-        - port: 9000
-          protocol: TCP
+        - {port: 9000, protocol: TCP}
 ---
 # Source: valkey/templates/tasks-networkpolicy.yaml
 apiVersion: networking.k8s.io/v1
@@ -150,27 +115,17 @@ spec:
       app.kubernetes.io/instance: "rel"
       helm-valkey.github.io/fullname: "rel-valkey"
     matchExpressions:
-      - key: app.kubernetes.io/component
-        operator: In
-        values: [backup, shrink, test]
-  policyTypes:
-    - Ingress
-    - Egress
+      - {key: app.kubernetes.io/component, operator: In, values: [backup, shrink, test]}
+  policyTypes: [Ingress, Egress]
   egress:
     # Names
     - ports:
-        - port: 53
-          protocol: UDP
-        - port: 53
-          protocol: TCP
-        - port: 5353
-          protocol: UDP
-        - port: 5353
-          protocol: TCP
-        - port: 8053
-          protocol: UDP
-        - port: 8053
-          protocol: TCP
+        - {port: 53, protocol: UDP}
+        - {port: 53, protocol: TCP}
+        - {port: 5353, protocol: UDP}
+        - {port: 5353, protocol: TCP}
+        - {port: 8053, protocol: UDP}
+        - {port: 8053, protocol: TCP}
     # The release's pods
     - to:
         - podSelector:
@@ -180,8 +135,7 @@ spec:
               helm-valkey.github.io/fullname: "rel-valkey"
     # The bucket
     - ports:
-        - port: 9000
-          protocol: TCP
+        - {port: 9000, protocol: TCP}
 ---
 # Source: valkey/templates/master-poddisruptionbudget.yaml
 apiVersion: policy/v1
@@ -386,22 +340,10 @@ spec:
     app.kubernetes.io/name: "valkey"
     helm-valkey.github.io/fullname: "rel-valkey"
   ports:
-    - name: valkey
-      port: 6379
-      targetPort: valkey
-      protocol: TCP
-    - name: valkey-tls
-      port: 6390
-      targetPort: valkey-tls
-      protocol: TCP
-    - name: http
-      port: 9121
-      targetPort: http
-      protocol: TCP
-    - name: control
-      port: 9122
-      targetPort: control
-      protocol: TCP
+    - {name: valkey, port: 6379, targetPort: valkey, protocol: TCP}
+    - {name: valkey-tls, port: 6390, targetPort: valkey-tls, protocol: TCP}
+    - {name: http, port: 9121, targetPort: http, protocol: TCP}
+    - {name: control, port: 9122, targetPort: control, protocol: TCP}
 ---
 # Source: valkey/templates/master-service.yaml
 apiVersion: v1
@@ -429,10 +371,7 @@ spec:
       port: 6379
       targetPort: proxy
       protocol: TCP
-    - name: valkey-tls
-      port: 6390
-      targetPort: proxy
-      protocol: TCP
+    - {name: valkey-tls, port: 6390, targetPort: proxy, protocol: TCP}
 ---
 # Source: valkey/templates/replica-headless-service.yaml
 apiVersion: v1
@@ -458,22 +397,10 @@ spec:
     app.kubernetes.io/name: "valkey"
     helm-valkey.github.io/fullname: "rel-valkey"
   ports:
-    - name: valkey
-      port: 6379
-      targetPort: valkey
-      protocol: TCP
-    - name: valkey-tls
-      port: 6390
-      targetPort: valkey-tls
-      protocol: TCP
-    - name: http
-      port: 9121
-      targetPort: http
-      protocol: TCP
-    - name: control
-      port: 9122
-      targetPort: control
-      protocol: TCP
+    - {name: valkey, port: 6379, targetPort: valkey, protocol: TCP}
+    - {name: valkey-tls, port: 6390, targetPort: valkey-tls, protocol: TCP}
+    - {name: http, port: 9121, targetPort: http, protocol: TCP}
+    - {name: control, port: 9122, targetPort: control, protocol: TCP}
 ---
 # Source: valkey/templates/replica-service.yaml
 apiVersion: v1
@@ -501,10 +428,7 @@ spec:
       port: 6379
       targetPort: valkey-tls
       protocol: TCP
-    - name: valkey-tls
-      port: 6390
-      targetPort: valkey-tls
-      protocol: TCP
+    - {name: valkey-tls, port: 6390, targetPort: valkey-tls, protocol: TCP}
 ---
 # Source: valkey/templates/sentinel-headless-service.yaml
 apiVersion: v1
@@ -530,22 +454,10 @@ spec:
     app.kubernetes.io/name: "valkey"
     helm-valkey.github.io/fullname: "rel-valkey"
   ports:
-    - name: sentinel
-      port: 26379
-      targetPort: sentinel
-      protocol: TCP
-    - name: sentinel-tls
-      port: 26390
-      targetPort: sentinel-tls
-      protocol: TCP
-    - name: http
-      port: 9121
-      targetPort: http
-      protocol: TCP
-    - name: control
-      port: 9122
-      targetPort: control
-      protocol: TCP
+    - {name: sentinel, port: 26379, targetPort: sentinel, protocol: TCP}
+    - {name: sentinel-tls, port: 26390, targetPort: sentinel-tls, protocol: TCP}
+    - {name: http, port: 9121, targetPort: http, protocol: TCP}
+    - {name: control, port: 9122, targetPort: control, protocol: TCP}
 ---
 # Source: valkey/templates/sentinel-service.yaml
 apiVersion: v1
@@ -573,10 +485,7 @@ spec:
       port: 26379
       targetPort: sentinel-tls
       protocol: TCP
-    - name: sentinel-tls
-      port: 26390
-      targetPort: sentinel-tls
-      protocol: TCP
+    - {name: sentinel-tls, port: 26390, targetPort: sentinel-tls, protocol: TCP}
 ---
 # Source: valkey/templates/master-statefulset.yaml
 apiVersion: apps/v1
@@ -648,38 +557,28 @@ spec:
                     app.kubernetes.io/name: "valkey"
                     helm-valkey.github.io/fullname: "rel-valkey"
                   matchExpressions:
-                    - key: app.kubernetes.io/component
-                      operator: In
-                      values: [master, replica]
+                    - {key: app.kubernetes.io/component, operator: In, values: [master, replica]}
       topologySpreadConstraints:
-        - labelSelector:
-            matchExpressions:
-            - key: app.kubernetes.io/component
-              operator: In
-              values:
-              - master
-              - replica
-            matchLabels:
-              app.kubernetes.io/instance: rel
-              app.kubernetes.io/name: valkey
-              helm-valkey.github.io/fullname: rel-valkey
+        - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
-        - labelSelector:
-            matchExpressions:
-            - key: app.kubernetes.io/component
-              operator: In
-              values:
-              - master
-              - replica
+          labelSelector:
             matchLabels:
-              app.kubernetes.io/instance: rel
-              app.kubernetes.io/name: valkey
-              helm-valkey.github.io/fullname: rel-valkey
+              app.kubernetes.io/instance: "rel"
+              app.kubernetes.io/name: "valkey"
+              helm-valkey.github.io/fullname: "rel-valkey"
+            matchExpressions:
+              - {key: app.kubernetes.io/component, operator: In, values: [master, replica]}
+        - topologyKey: kubernetes.io/hostname
           maxSkew: 1
-          topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app.kubernetes.io/instance: "rel"
+              app.kubernetes.io/name: "valkey"
+              helm-valkey.github.io/fullname: "rel-valkey"
+            matchExpressions:
+              - {key: app.kubernetes.io/component, operator: In, values: [master, replica]}
       initContainers:
         - name: entrypoint
           image: "ghcr.io/helm-valkey/entrypoint:0.1.0"
@@ -702,8 +601,7 @@ spec:
               cpu: 10m
               memory: 16Mi
           volumeMounts:
-            - name: entrypoint
-              mountPath: /opt/entrypoint
+            - {name: entrypoint, mountPath: /opt/entrypoint}
       containers:
         - name: valkey
           image: "docker.io/valkey/valkey:9.1"
@@ -722,104 +620,54 @@ spec:
             seccompProfile:
               type: RuntimeDefault
           env:
-            - name: ENTRYPOINT_POD_NAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            - name: ENTRYPOINT_POD_IP
-              valueFrom:
-                fieldRef:
-                  fieldPath: status.podIP
-            - name: ENTRYPOINT_ANNOUNCE_HOST
-              value: "$(ENTRYPOINT_POD_NAME).rel-valkey-master-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_BACKUP_BUCKET
-              value: "backups"
-            - name: ENTRYPOINT_BACKUP_ENDPOINT
-              value: "https://minio.example.org:9000"
-            - name: ENTRYPOINT_BACKUP_SECRET_DIR
-              value: "/run/secrets/backup"
-            - name: ENTRYPOINT_CLUSTER_ID
-              value: "space/rel-valkey"
-            - name: ENTRYPOINT_CONFIG_FILES
-              value: "/etc/valkey/configuration/common.conf,/etc/valkey/configuration/master.conf"
-            - name: ENTRYPOINT_DATA_VOLUME
-              value: "true"
-            - name: ENTRYPOINT_FAILOVER
-              value: "true"
-            - name: ENTRYPOINT_GRACE_PERIOD
-              value: "600s"
-            - name: ENTRYPOINT_KEY_FILE
-              value: "/run/secrets/valkey/key"
-            - name: ENTRYPOINT_LOCATION_FILE
-              value: "/etc/valkey/location/rel-valkey-data-location"
-            - name: ENTRYPOINT_MASTER
-              value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PASSWORD_FILE
-              value: "/run/secrets/valkey/password"
-            - name: ENTRYPOINT_PEERS_FILE
-              value: "/etc/valkey/topology/peers"
-            - name: ENTRYPOINT_PEER_SERVICES
-              value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PERSISTENCE
-              value: "aof"
-            - name: ENTRYPOINT_PREVIOUS_SERVICES
-              value: "rel-valkey-cluster-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PROXY_ADDRESS
-              value: ":6380"
-            - name: ENTRYPOINT_RESTORE_FROM
-              value: "latest"
-            - name: ENTRYPOINT_ROLE
-              value: "master"
-            - name: ENTRYPOINT_SENTINELS_FILE
-              value: "/etc/valkey/topology/sentinels"
-            - name: ENTRYPOINT_TLS_CA_FILE
-              value: "/run/secrets/tls/ca.crt"
-            - name: ENTRYPOINT_TLS_CERT_FILE
-              value: "/run/secrets/tls/tls.crt"
-            - name: ENTRYPOINT_TLS_CLIENTS
-              value: "yes"
-            - name: ENTRYPOINT_TLS_CLIENTS_USER
-              value: "CN"
-            - name: ENTRYPOINT_TLS_KEY_FILE
-              value: "/run/secrets/tls/tls.key"
-            - name: ENTRYPOINT_TLS_PLAINTEXT
-              value: "false"
-            - name: ENTRYPOINT_USERS_FILES
-              value: "/run/secrets/users/values/users.acl"
+            - {name: ENTRYPOINT_POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            - {name: ENTRYPOINT_POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+            - {name: ENTRYPOINT_ANNOUNCE_HOST, value: "$(ENTRYPOINT_POD_NAME).rel-valkey-master-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_BACKUP_BUCKET, value: "backups"}
+            - {name: ENTRYPOINT_BACKUP_ENDPOINT, value: "https://minio.example.org:9000"}
+            - {name: ENTRYPOINT_BACKUP_SECRET_DIR, value: "/run/secrets/backup"}
+            - {name: ENTRYPOINT_CLUSTER_ID, value: "space/rel-valkey"}
+            - {name: ENTRYPOINT_CONFIG_FILES, value: "/etc/valkey/configuration/common.conf,/etc/valkey/configuration/master.conf"}
+            - {name: ENTRYPOINT_DATA_VOLUME, value: "true"}
+            - {name: ENTRYPOINT_FAILOVER, value: "true"}
+            - {name: ENTRYPOINT_GRACE_PERIOD, value: "600s"}
+            - {name: ENTRYPOINT_KEY_FILE, value: "/run/secrets/valkey/key"}
+            - {name: ENTRYPOINT_LOCATION_FILE, value: "/etc/valkey/location/rel-valkey-data-location"}
+            - {name: ENTRYPOINT_MASTER, value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PASSWORD_FILE, value: "/run/secrets/valkey/password"}
+            - {name: ENTRYPOINT_PEERS_FILE, value: "/etc/valkey/topology/peers"}
+            - {name: ENTRYPOINT_PEER_SERVICES, value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PERSISTENCE, value: "aof"}
+            - {name: ENTRYPOINT_PREVIOUS_SERVICES, value: "rel-valkey-cluster-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":6380"}
+            - {name: ENTRYPOINT_RESTORE_FROM, value: "latest"}
+            - {name: ENTRYPOINT_ROLE, value: "master"}
+            - {name: ENTRYPOINT_SENTINELS_FILE, value: "/etc/valkey/topology/sentinels"}
+            - {name: ENTRYPOINT_TLS_CA_FILE, value: "/run/secrets/tls/ca.crt"}
+            - {name: ENTRYPOINT_TLS_CERT_FILE, value: "/run/secrets/tls/tls.crt"}
+            - {name: ENTRYPOINT_TLS_CLIENTS, value: "yes"}
+            - {name: ENTRYPOINT_TLS_CLIENTS_USER, value: "CN"}
+            - {name: ENTRYPOINT_TLS_KEY_FILE, value: "/run/secrets/tls/tls.key"}
+            - {name: ENTRYPOINT_TLS_PLAINTEXT, value: "false"}
+            - {name: ENTRYPOINT_USERS_FILES, value: "/run/secrets/users/values/users.acl"}
           ports:
-            - name: valkey
-              containerPort: 6379
-              protocol: TCP
-            - name: valkey-tls
-              containerPort: 6390
-              protocol: TCP
-            - name: proxy
-              containerPort: 6380
-              protocol: TCP
-            - name: http
-              containerPort: 9121
-              protocol: TCP
-            - name: control
-              containerPort: 9122
-              protocol: TCP
+            - {name: valkey, containerPort: 6379, protocol: TCP}
+            - {name: valkey-tls, containerPort: 6390, protocol: TCP}
+            - {name: proxy, containerPort: 6380, protocol: TCP}
+            - {name: http, containerPort: 9121, protocol: TCP}
+            - {name: control, containerPort: 9122, protocol: TCP}
           livenessProbe:
-            httpGet:
-              path: /live
-              port: http
+            httpGet: {path: /live, port: http}
             failureThreshold: 3
             periodSeconds: 10
             timeoutSeconds: 5
           readinessProbe:
-            httpGet:
-              path: /ready
-              port: http
+            httpGet: {path: /ready, port: http}
             failureThreshold: 2
             periodSeconds: 1
             timeoutSeconds: 2
           startupProbe:
-            httpGet:
-              path: /startup
-              port: http
+            httpGet: {path: /startup, port: http}
             failureThreshold: 180
             periodSeconds: 2
             timeoutSeconds: 2
@@ -828,75 +676,45 @@ spec:
               cpu: 100m
               memory: 256Mi
           volumeMounts:
-            - name: entrypoint
-              mountPath: /opt/entrypoint
-              readOnly: true
-            - name: data
-              mountPath: /data
-            - name: run
-              mountPath: /run/valkey
-            - name: location
-              mountPath: /etc/valkey/location
-              readOnly: true
-            - name: configuration
-              mountPath: /etc/valkey/configuration
-              readOnly: true
-            - name: topology
-              mountPath: /etc/valkey/topology
-              readOnly: true
-            - name: secrets
-              mountPath: /run/secrets/valkey
-              readOnly: true
-            - name: users
-              mountPath: /run/secrets/users
-              readOnly: true
-            - name: certificate
-              mountPath: /run/secrets/tls
-              readOnly: true
-            - name: backup-credentials
-              mountPath: /run/secrets/backup
-              readOnly: true
+            - {name: entrypoint, mountPath: /opt/entrypoint, readOnly: true}
+            - {name: data, mountPath: /data}
+            - {name: run, mountPath: /run/valkey}
+            - {name: location, mountPath: /etc/valkey/location, readOnly: true}
+            - {name: configuration, mountPath: /etc/valkey/configuration, readOnly: true}
+            - {name: topology, mountPath: /etc/valkey/topology, readOnly: true}
+            - {name: secrets, mountPath: /run/secrets/valkey, readOnly: true}
+            - {name: users, mountPath: /run/secrets/users, readOnly: true}
+            - {name: certificate, mountPath: /run/secrets/tls, readOnly: true}
+            - {name: backup-credentials, mountPath: /run/secrets/backup, readOnly: true}
       volumes:
         - name: entrypoint
           emptyDir: {}
         - name: run
-          emptyDir:
-            medium: Memory
-            sizeLimit: 16Mi
+          emptyDir: {medium: Memory, sizeLimit: 16Mi}
         - name: location
-          secret:
-            secretName: "rel-valkey-data-location"
-            optional: true
+          secret: {secretName: "rel-valkey-data-location", optional: true}
         - name: configuration
           projected:
             sources:
-              - configMap:
-                  name: "rel-valkey-configuration"
+              - configMap: {name: "rel-valkey-configuration"}
         - name: topology
-          configMap:
-            name: "rel-valkey-topology"
+          configMap: {name: "rel-valkey-topology"}
         - name: secrets
           projected:
             sources:
               - secret:
                   name: "rel-valkey-key"
-                  items:
-                    - key: token
-                      path: key
+                  items: [{key: token, path: key}]
               - secret:
                   name: "sessions"
-                  items:
-                    - key: "valkey-password"
-                      path: password
+                  items: [{key: "valkey-password", path: password}]
         - name: users
           projected:
             sources:
               - secret:
                   name: "rel-valkey-users"
                   optional: true
-                  items:
-                    - key: users.acl
-                      path: values/users.acl
+                  items: [{key: users.acl, path: values/users.acl}]
         - name: certificate
           secret:
             secretName: "rel-valkey-tls"
@@ -991,38 +809,28 @@ spec:
                     app.kubernetes.io/name: "valkey"
                     helm-valkey.github.io/fullname: "rel-valkey"
                   matchExpressions:
-                    - key: app.kubernetes.io/component
-                      operator: In
-                      values: [master, replica]
+                    - {key: app.kubernetes.io/component, operator: In, values: [master, replica]}
       topologySpreadConstraints:
-        - labelSelector:
-            matchExpressions:
-            - key: app.kubernetes.io/component
-              operator: In
-              values:
-              - master
-              - replica
-            matchLabels:
-              app.kubernetes.io/instance: rel
-              app.kubernetes.io/name: valkey
-              helm-valkey.github.io/fullname: rel-valkey
+        - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
-        - labelSelector:
-            matchExpressions:
-            - key: app.kubernetes.io/component
-              operator: In
-              values:
-              - master
-              - replica
+          labelSelector:
             matchLabels:
-              app.kubernetes.io/instance: rel
-              app.kubernetes.io/name: valkey
-              helm-valkey.github.io/fullname: rel-valkey
+              app.kubernetes.io/instance: "rel"
+              app.kubernetes.io/name: "valkey"
+              helm-valkey.github.io/fullname: "rel-valkey"
+            matchExpressions:
+              - {key: app.kubernetes.io/component, operator: In, values: [master, replica]}
+        - topologyKey: kubernetes.io/hostname
           maxSkew: 1
-          topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app.kubernetes.io/instance: "rel"
+              app.kubernetes.io/name: "valkey"
+              helm-valkey.github.io/fullname: "rel-valkey"
+            matchExpressions:
+              - {key: app.kubernetes.io/component, operator: In, values: [master, replica]}
       initContainers:
         - name: entrypoint
           image: "ghcr.io/helm-valkey/entrypoint:0.1.0"
@@ -1045,8 +853,7 @@ spec:
               cpu: 10m
               memory: 16Mi
           volumeMounts:
-            - name: entrypoint
-              mountPath: /opt/entrypoint
+            - {name: entrypoint, mountPath: /opt/entrypoint}
       containers:
         - name: valkey
           image: "docker.io/valkey/valkey:9.1"
@@ -1065,102 +872,53 @@ spec:
             seccompProfile:
               type: RuntimeDefault
           env:
-            - name: ENTRYPOINT_POD_NAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            - name: ENTRYPOINT_POD_IP
-              valueFrom:
-                fieldRef:
-                  fieldPath: status.podIP
-            - name: ENTRYPOINT_ANNOUNCE_HOST
-              value: "$(ENTRYPOINT_POD_NAME).rel-valkey-replica-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_BACKUP_BUCKET
-              value: "backups"
-            - name: ENTRYPOINT_BACKUP_ENDPOINT
-              value: "https://minio.example.org:9000"
-            - name: ENTRYPOINT_BACKUP_SECRET_DIR
-              value: "/run/secrets/backup"
-            - name: ENTRYPOINT_CLUSTER_ID
-              value: "space/rel-valkey"
-            - name: ENTRYPOINT_CONFIG_FILES
-              value: "/etc/valkey/configuration/common.conf,/etc/valkey/configuration/replica.conf"
-            - name: ENTRYPOINT_FAILOVER
-              value: "true"
-            - name: ENTRYPOINT_GRACE_PERIOD
-              value: "600s"
-            - name: ENTRYPOINT_KEY_FILE
-              value: "/run/secrets/valkey/key"
-            - name: ENTRYPOINT_LOCATION_FILE
-              value: "/etc/valkey/location/rel-valkey-data-location"
-            - name: ENTRYPOINT_MASTER
-              value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PASSWORD_FILE
-              value: "/run/secrets/valkey/password"
-            - name: ENTRYPOINT_PEERS_FILE
-              value: "/etc/valkey/topology/peers"
-            - name: ENTRYPOINT_PEER_SERVICES
-              value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PERSISTENCE
-              value: "none"
-            - name: ENTRYPOINT_PREVIOUS_SERVICES
-              value: "rel-valkey-cluster-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PROXY_ADDRESS
-              value: ":6380"
-            - name: ENTRYPOINT_RESTORE_FROM
-              value: "latest"
-            - name: ENTRYPOINT_ROLE
-              value: "replica"
-            - name: ENTRYPOINT_SENTINELS_FILE
-              value: "/etc/valkey/topology/sentinels"
-            - name: ENTRYPOINT_TLS_CA_FILE
-              value: "/run/secrets/tls/ca.crt"
-            - name: ENTRYPOINT_TLS_CERT_FILE
-              value: "/run/secrets/tls/tls.crt"
-            - name: ENTRYPOINT_TLS_CLIENTS
-              value: "yes"
-            - name: ENTRYPOINT_TLS_CLIENTS_USER
-              value: "CN"
-            - name: ENTRYPOINT_TLS_KEY_FILE
-              value: "/run/secrets/tls/tls.key"
-            - name: ENTRYPOINT_TLS_PLAINTEXT
-              value: "false"
-            - name: ENTRYPOINT_USERS_FILES
-              value: "/run/secrets/users/values/users.acl"
+            - {name: ENTRYPOINT_POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            - {name: ENTRYPOINT_POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+            - {name: ENTRYPOINT_ANNOUNCE_HOST, value: "$(ENTRYPOINT_POD_NAME).rel-valkey-replica-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_BACKUP_BUCKET, value: "backups"}
+            - {name: ENTRYPOINT_BACKUP_ENDPOINT, value: "https://minio.example.org:9000"}
+            - {name: ENTRYPOINT_BACKUP_SECRET_DIR, value: "/run/secrets/backup"}
+            - {name: ENTRYPOINT_CLUSTER_ID, value: "space/rel-valkey"}
+            - {name: ENTRYPOINT_CONFIG_FILES, value: "/etc/valkey/configuration/common.conf,/etc/valkey/configuration/replica.conf"}
+            - {name: ENTRYPOINT_FAILOVER, value: "true"}
+            - {name: ENTRYPOINT_GRACE_PERIOD, value: "600s"}
+            - {name: ENTRYPOINT_KEY_FILE, value: "/run/secrets/valkey/key"}
+            - {name: ENTRYPOINT_LOCATION_FILE, value: "/etc/valkey/location/rel-valkey-data-location"}
+            - {name: ENTRYPOINT_MASTER, value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PASSWORD_FILE, value: "/run/secrets/valkey/password"}
+            - {name: ENTRYPOINT_PEERS_FILE, value: "/etc/valkey/topology/peers"}
+            - {name: ENTRYPOINT_PEER_SERVICES, value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PERSISTENCE, value: "none"}
+            - {name: ENTRYPOINT_PREVIOUS_SERVICES, value: "rel-valkey-cluster-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":6380"}
+            - {name: ENTRYPOINT_RESTORE_FROM, value: "latest"}
+            - {name: ENTRYPOINT_ROLE, value: "replica"}
+            - {name: ENTRYPOINT_SENTINELS_FILE, value: "/etc/valkey/topology/sentinels"}
+            - {name: ENTRYPOINT_TLS_CA_FILE, value: "/run/secrets/tls/ca.crt"}
+            - {name: ENTRYPOINT_TLS_CERT_FILE, value: "/run/secrets/tls/tls.crt"}
+            - {name: ENTRYPOINT_TLS_CLIENTS, value: "yes"}
+            - {name: ENTRYPOINT_TLS_CLIENTS_USER, value: "CN"}
+            - {name: ENTRYPOINT_TLS_KEY_FILE, value: "/run/secrets/tls/tls.key"}
+            - {name: ENTRYPOINT_TLS_PLAINTEXT, value: "false"}
+            - {name: ENTRYPOINT_USERS_FILES, value: "/run/secrets/users/values/users.acl"}
           ports:
-            - name: valkey
-              containerPort: 6379
-              protocol: TCP
-            - name: valkey-tls
-              containerPort: 6390
-              protocol: TCP
-            - name: proxy
-              containerPort: 6380
-              protocol: TCP
-            - name: http
-              containerPort: 9121
-              protocol: TCP
-            - name: control
-              containerPort: 9122
-              protocol: TCP
+            - {name: valkey, containerPort: 6379, protocol: TCP}
+            - {name: valkey-tls, containerPort: 6390, protocol: TCP}
+            - {name: proxy, containerPort: 6380, protocol: TCP}
+            - {name: http, containerPort: 9121, protocol: TCP}
+            - {name: control, containerPort: 9122, protocol: TCP}
           livenessProbe:
-            httpGet:
-              path: /live
-              port: http
+            httpGet: {path: /live, port: http}
             failureThreshold: 3
             periodSeconds: 10
             timeoutSeconds: 5
           readinessProbe:
-            httpGet:
-              path: /ready
-              port: http
+            httpGet: {path: /ready, port: http}
             failureThreshold: 2
             periodSeconds: 1
             timeoutSeconds: 2
           startupProbe:
-            httpGet:
-              path: /startup
-              port: http
+            httpGet: {path: /startup, port: http}
             failureThreshold: 180
             periodSeconds: 2
             timeoutSeconds: 2
@@ -1169,75 +927,45 @@ spec:
               cpu: 100m
               memory: 256Mi
           volumeMounts:
-            - name: entrypoint
-              mountPath: /opt/entrypoint
-              readOnly: true
-            - name: data
-              mountPath: /data
-            - name: run
-              mountPath: /run/valkey
-            - name: location
-              mountPath: /etc/valkey/location
-              readOnly: true
-            - name: configuration
-              mountPath: /etc/valkey/configuration
-              readOnly: true
-            - name: topology
-              mountPath: /etc/valkey/topology
-              readOnly: true
-            - name: secrets
-              mountPath: /run/secrets/valkey
-              readOnly: true
-            - name: users
-              mountPath: /run/secrets/users
-              readOnly: true
-            - name: certificate
-              mountPath: /run/secrets/tls
-              readOnly: true
-            - name: backup-credentials
-              mountPath: /run/secrets/backup
-              readOnly: true
+            - {name: entrypoint, mountPath: /opt/entrypoint, readOnly: true}
+            - {name: data, mountPath: /data}
+            - {name: run, mountPath: /run/valkey}
+            - {name: location, mountPath: /etc/valkey/location, readOnly: true}
+            - {name: configuration, mountPath: /etc/valkey/configuration, readOnly: true}
+            - {name: topology, mountPath: /etc/valkey/topology, readOnly: true}
+            - {name: secrets, mountPath: /run/secrets/valkey, readOnly: true}
+            - {name: users, mountPath: /run/secrets/users, readOnly: true}
+            - {name: certificate, mountPath: /run/secrets/tls, readOnly: true}
+            - {name: backup-credentials, mountPath: /run/secrets/backup, readOnly: true}
       volumes:
         - name: entrypoint
           emptyDir: {}
         - name: run
-          emptyDir:
-            medium: Memory
-            sizeLimit: 16Mi
+          emptyDir: {medium: Memory, sizeLimit: 16Mi}
         - name: location
-          secret:
-            secretName: "rel-valkey-data-location"
-            optional: true
+          secret: {secretName: "rel-valkey-data-location", optional: true}
         - name: configuration
           projected:
             sources:
-              - configMap:
-                  name: "rel-valkey-configuration"
+              - configMap: {name: "rel-valkey-configuration"}
         - name: topology
-          configMap:
-            name: "rel-valkey-topology"
+          configMap: {name: "rel-valkey-topology"}
         - name: secrets
           projected:
             sources:
               - secret:
                   name: "rel-valkey-key"
-                  items:
-                    - key: token
-                      path: key
+                  items: [{key: token, path: key}]
               - secret:
                   name: "sessions"
-                  items:
-                    - key: "valkey-password"
-                      path: password
+                  items: [{key: "valkey-password", path: password}]
         - name: users
           projected:
             sources:
               - secret:
                   name: "rel-valkey-users"
                   optional: true
-                  items:
-                    - key: users.acl
-                      path: values/users.acl
+                  items: [{key: users.acl, path: values/users.acl}]
         - name: certificate
           secret:
             secretName: "rel-valkey-tls"
@@ -1317,36 +1045,28 @@ spec:
                     app.kubernetes.io/name: "valkey"
                     helm-valkey.github.io/fullname: "rel-valkey"
                   matchExpressions:
-                    - key: app.kubernetes.io/component
-                      operator: In
-                      values: [sentinel]
+                    - {key: app.kubernetes.io/component, operator: In, values: [sentinel]}
       topologySpreadConstraints:
-        - labelSelector:
-            matchExpressions:
-            - key: app.kubernetes.io/component
-              operator: In
-              values:
-              - sentinel
-            matchLabels:
-              app.kubernetes.io/instance: rel
-              app.kubernetes.io/name: valkey
-              helm-valkey.github.io/fullname: rel-valkey
+        - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
-        - labelSelector:
-            matchExpressions:
-            - key: app.kubernetes.io/component
-              operator: In
-              values:
-              - sentinel
+          labelSelector:
             matchLabels:
-              app.kubernetes.io/instance: rel
-              app.kubernetes.io/name: valkey
-              helm-valkey.github.io/fullname: rel-valkey
+              app.kubernetes.io/instance: "rel"
+              app.kubernetes.io/name: "valkey"
+              helm-valkey.github.io/fullname: "rel-valkey"
+            matchExpressions:
+              - {key: app.kubernetes.io/component, operator: In, values: [sentinel]}
+        - topologyKey: kubernetes.io/hostname
           maxSkew: 1
-          topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app.kubernetes.io/instance: "rel"
+              app.kubernetes.io/name: "valkey"
+              helm-valkey.github.io/fullname: "rel-valkey"
+            matchExpressions:
+              - {key: app.kubernetes.io/component, operator: In, values: [sentinel]}
       initContainers:
         - name: entrypoint
           image: "ghcr.io/helm-valkey/entrypoint:0.1.0"
@@ -1369,8 +1089,7 @@ spec:
               cpu: 10m
               memory: 16Mi
           volumeMounts:
-            - name: entrypoint
-              mountPath: /opt/entrypoint
+            - {name: entrypoint, mountPath: /opt/entrypoint}
       containers:
         - name: valkey
           image: "docker.io/valkey/valkey:9.1"
@@ -1389,77 +1108,41 @@ spec:
             seccompProfile:
               type: RuntimeDefault
           env:
-            - name: ENTRYPOINT_POD_NAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            - name: ENTRYPOINT_POD_IP
-              valueFrom:
-                fieldRef:
-                  fieldPath: status.podIP
-            - name: ENTRYPOINT_ANNOUNCE_HOST
-              value: "$(ENTRYPOINT_POD_NAME).rel-valkey-sentinel-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_CLUSTER_ID
-              value: "space/rel-valkey"
-            - name: ENTRYPOINT_KEY_FILE
-              value: "/run/secrets/valkey/key"
-            - name: ENTRYPOINT_MASTER
-              value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_PASSWORD_FILE
-              value: "/run/secrets/valkey/password"
-            - name: ENTRYPOINT_PEERS_FILE
-              value: "/etc/valkey/topology/peers"
-            - name: ENTRYPOINT_PEER_SERVICES
-              value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"
-            - name: ENTRYPOINT_ROLE
-              value: "sentinel"
-            - name: ENTRYPOINT_SENTINELS_FILE
-              value: "/etc/valkey/topology/sentinels"
-            - name: ENTRYPOINT_TLS_CA_FILE
-              value: "/run/secrets/tls/ca.crt"
-            - name: ENTRYPOINT_TLS_CERT_FILE
-              value: "/run/secrets/tls/tls.crt"
-            - name: ENTRYPOINT_TLS_CLIENTS
-              value: "yes"
-            - name: ENTRYPOINT_TLS_CLIENTS_USER
-              value: "CN"
-            - name: ENTRYPOINT_TLS_KEY_FILE
-              value: "/run/secrets/tls/tls.key"
-            - name: ENTRYPOINT_TLS_PLAINTEXT
-              value: "false"
-            - name: ENTRYPOINT_USERS_FILES
-              value: "/run/secrets/users/values/users.acl"
+            - {name: ENTRYPOINT_POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            - {name: ENTRYPOINT_POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+            - {name: ENTRYPOINT_ANNOUNCE_HOST, value: "$(ENTRYPOINT_POD_NAME).rel-valkey-sentinel-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_CLUSTER_ID, value: "space/rel-valkey"}
+            - {name: ENTRYPOINT_KEY_FILE, value: "/run/secrets/valkey/key"}
+            - {name: ENTRYPOINT_MASTER, value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PASSWORD_FILE, value: "/run/secrets/valkey/password"}
+            - {name: ENTRYPOINT_PEERS_FILE, value: "/etc/valkey/topology/peers"}
+            - {name: ENTRYPOINT_PEER_SERVICES, value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_ROLE, value: "sentinel"}
+            - {name: ENTRYPOINT_SENTINELS_FILE, value: "/etc/valkey/topology/sentinels"}
+            - {name: ENTRYPOINT_TLS_CA_FILE, value: "/run/secrets/tls/ca.crt"}
+            - {name: ENTRYPOINT_TLS_CERT_FILE, value: "/run/secrets/tls/tls.crt"}
+            - {name: ENTRYPOINT_TLS_CLIENTS, value: "yes"}
+            - {name: ENTRYPOINT_TLS_CLIENTS_USER, value: "CN"}
+            - {name: ENTRYPOINT_TLS_KEY_FILE, value: "/run/secrets/tls/tls.key"}
+            - {name: ENTRYPOINT_TLS_PLAINTEXT, value: "false"}
+            - {name: ENTRYPOINT_USERS_FILES, value: "/run/secrets/users/values/users.acl"}
           ports:
-            - name: sentinel
-              containerPort: 26379
-              protocol: TCP
-            - name: sentinel-tls
-              containerPort: 26390
-              protocol: TCP
-            - name: http
-              containerPort: 9121
-              protocol: TCP
-            - name: control
-              containerPort: 9122
-              protocol: TCP
+            - {name: sentinel, containerPort: 26379, protocol: TCP}
+            - {name: sentinel-tls, containerPort: 26390, protocol: TCP}
+            - {name: http, containerPort: 9121, protocol: TCP}
+            - {name: control, containerPort: 9122, protocol: TCP}
           livenessProbe:
-            httpGet:
-              path: /live
-              port: http
+            httpGet: {path: /live, port: http}
             failureThreshold: 3
             periodSeconds: 10
             timeoutSeconds: 5
           readinessProbe:
-            httpGet:
-              path: /ready
-              port: http
+            httpGet: {path: /ready, port: http}
             failureThreshold: 2
             periodSeconds: 1
             timeoutSeconds: 2
           startupProbe:
-            httpGet:
-              path: /startup
-              port: http
+            httpGet: {path: /startup, port: http}
             failureThreshold: 180
             periodSeconds: 2
             timeoutSeconds: 2
@@ -1468,57 +1151,36 @@ spec:
               cpu: 20m
               memory: 32Mi
           volumeMounts:
-            - name: entrypoint
-              mountPath: /opt/entrypoint
-              readOnly: true
-            - name: data
-              mountPath: /data
-            - name: run
-              mountPath: /run/valkey
-            - name: topology
-              mountPath: /etc/valkey/topology
-              readOnly: true
-            - name: secrets
-              mountPath: /run/secrets/valkey
-              readOnly: true
-            - name: users
-              mountPath: /run/secrets/users
-              readOnly: true
-            - name: certificate
-              mountPath: /run/secrets/tls
-              readOnly: true
+            - {name: entrypoint, mountPath: /opt/entrypoint, readOnly: true}
+            - {name: data, mountPath: /data}
+            - {name: run, mountPath: /run/valkey}
+            - {name: topology, mountPath: /etc/valkey/topology, readOnly: true}
+            - {name: secrets, mountPath: /run/secrets/valkey, readOnly: true}
+            - {name: users, mountPath: /run/secrets/users, readOnly: true}
+            - {name: certificate, mountPath: /run/secrets/tls, readOnly: true}
       volumes:
         - name: entrypoint
           emptyDir: {}
         - name: run
-          emptyDir:
-            medium: Memory
-            sizeLimit: 16Mi
+          emptyDir: {medium: Memory, sizeLimit: 16Mi}
         - name: topology
-          configMap:
-            name: "rel-valkey-topology"
+          configMap: {name: "rel-valkey-topology"}
         - name: secrets
           projected:
             sources:
               - secret:
                   name: "rel-valkey-key"
-                  items:
-                    - key: token
-                      path: key
+                  items: [{key: token, path: key}]
               - secret:
                   name: "sessions"
-                  items:
-                    - key: "valkey-password"
-                      path: password
+                  items: [{key: "valkey-password", path: password}]
         - name: users
           projected:
             sources:
               - secret:
                   name: "rel-valkey-users"
                   optional: true
-                  items:
-                    - key: users.acl
-                      path: values/users.acl
+                  items: [{key: users.acl, path: values/users.acl}]
         - name: certificate
           secret:
             secretName: "rel-valkey-tls"
@@ -1585,44 +1247,23 @@ spec:
                 - /entrypoint
                 - backup
               env:
-                - name: ENTRYPOINT_POD_NAME
-                  valueFrom:
-                    fieldRef:
-                      fieldPath: metadata.name
-                - name: ENTRYPOINT_POD_IP
-                  valueFrom:
-                    fieldRef:
-                      fieldPath: status.podIP
-                - name: ENTRYPOINT_BACKUP_BUCKET
-                  value: "backups"
-                - name: ENTRYPOINT_BACKUP_ENCRYPT
-                  value: "true"
-                - name: ENTRYPOINT_BACKUP_ENDPOINT
-                  value: "https://minio.example.org:9000"
-                - name: ENTRYPOINT_BACKUP_SECRET_DIR
-                  value: "/run/secrets/backup"
-                - name: ENTRYPOINT_CLUSTER_ID
-                  value: "space/rel-valkey"
-                - name: ENTRYPOINT_KEY_FILE
-                  value: "/run/secrets/valkey/key"
-                - name: ENTRYPOINT_MASTER
-                  value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"
-                - name: ENTRYPOINT_PEERS_FILE
-                  value: "/etc/valkey/topology/peers"
-                - name: ENTRYPOINT_ROLE
-                  value: "backup"
-                - name: ENTRYPOINT_TLS_CA_FILE
-                  value: "/run/secrets/tls/ca.crt"
-                - name: ENTRYPOINT_TLS_CERT_FILE
-                  value: "/run/secrets/tls/tls.crt"
-                - name: ENTRYPOINT_TLS_CLIENTS
-                  value: "yes"
-                - name: ENTRYPOINT_TLS_CLIENTS_USER
-                  value: "CN"
-                - name: ENTRYPOINT_TLS_KEY_FILE
-                  value: "/run/secrets/tls/tls.key"
-                - name: ENTRYPOINT_TLS_PLAINTEXT
-                  value: "false"
+                - {name: ENTRYPOINT_POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+                - {name: ENTRYPOINT_POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+                - {name: ENTRYPOINT_BACKUP_BUCKET, value: "backups"}
+                - {name: ENTRYPOINT_BACKUP_ENCRYPT, value: "true"}
+                - {name: ENTRYPOINT_BACKUP_ENDPOINT, value: "https://minio.example.org:9000"}
+                - {name: ENTRYPOINT_BACKUP_SECRET_DIR, value: "/run/secrets/backup"}
+                - {name: ENTRYPOINT_CLUSTER_ID, value: "space/rel-valkey"}
+                - {name: ENTRYPOINT_KEY_FILE, value: "/run/secrets/valkey/key"}
+                - {name: ENTRYPOINT_MASTER, value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"}
+                - {name: ENTRYPOINT_PEERS_FILE, value: "/etc/valkey/topology/peers"}
+                - {name: ENTRYPOINT_ROLE, value: "backup"}
+                - {name: ENTRYPOINT_TLS_CA_FILE, value: "/run/secrets/tls/ca.crt"}
+                - {name: ENTRYPOINT_TLS_CERT_FILE, value: "/run/secrets/tls/tls.crt"}
+                - {name: ENTRYPOINT_TLS_CLIENTS, value: "yes"}
+                - {name: ENTRYPOINT_TLS_CLIENTS_USER, value: "CN"}
+                - {name: ENTRYPOINT_TLS_KEY_FILE, value: "/run/secrets/tls/tls.key"}
+                - {name: ENTRYPOINT_TLS_PLAINTEXT, value: "false"}
               securityContext:
                 allowPrivilegeEscalation: false
                 capabilities:
@@ -1641,27 +1282,17 @@ spec:
                   memory: 64Mi
               terminationMessagePolicy: FallbackToLogsOnError
               volumeMounts:
-                - name: secrets
-                  mountPath: /run/secrets/valkey
-                  readOnly: true
-                - name: certificate
-                  mountPath: /run/secrets/tls
-                  readOnly: true
-                - name: topology
-                  mountPath: /etc/valkey/topology
-                  readOnly: true
-                - name: backup-credentials
-                  mountPath: /run/secrets/backup
-                  readOnly: true
+                - {name: secrets, mountPath: /run/secrets/valkey, readOnly: true}
+                - {name: certificate, mountPath: /run/secrets/tls, readOnly: true}
+                - {name: topology, mountPath: /etc/valkey/topology, readOnly: true}
+                - {name: backup-credentials, mountPath: /run/secrets/backup, readOnly: true}
           volumes:
             - name: secrets
               projected:
                 sources:
                   - secret:
                       name: "rel-valkey-key"
-                      items:
-                        - key: token
-                          path: key
+                      items: [{key: token, path: key}]
             - name: certificate
               secret:
                 secretName: "rel-valkey-tls"
@@ -1831,21 +1462,15 @@ spec:
           memory: 16Mi
       terminationMessagePolicy: FallbackToLogsOnError
       volumeMounts:
-        - name: secrets
-          mountPath: /run/secrets/valkey
-          readOnly: true
-        - name: certificate
-          mountPath: /run/secrets/tls
-          readOnly: true
+        - {name: secrets, mountPath: /run/secrets/valkey, readOnly: true}
+        - {name: certificate, mountPath: /run/secrets/tls, readOnly: true}
   volumes:
     - name: secrets
       projected:
         sources:
           - secret:
               name: "rel-valkey-key"
-              items:
-                - key: token
-                  path: key
+              items: [{key: token, path: key}]
     - name: certificate
       secret:
         secretName: "rel-valkey-tls"
