@@ -65,7 +65,6 @@ type Agent struct {
 	promoting     sync.Mutex                 // held while the operator's promote command runs
 	shards        shards                     // the other shards of the release
 	volume        atomic.Pointer[data.Usage] // nil without a volume
-	killed        atomic.Int64               // see Memory.Killed
 	shared        shared                     // scripts and settings of clients
 }
 
@@ -94,10 +93,13 @@ func (a *Agent) Run(stopping context.Context) int {
 	}
 	if !a.witness() {
 		go func() { a.report(controller.Gone{Code: a.server.Run()}) }()
+		if a.settings.Data.Volume {
+			go a.measureVolume(ctx)
+		}
 		saved := make(chan struct{})
 		go func() {
 			defer close(saved)
-			a.watchVolume(ctx)
+			a.saveHistory(ctx)
 		}()
 		defer func() {
 			cancel()

@@ -10,7 +10,6 @@ import (
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/clock"
 	"github.com/helm-valkey/helm-valkey/entrypoint/data"
-	"github.com/helm-valkey/helm-valkey/entrypoint/server"
 )
 
 // The agent's files beside the data. The pod works without any of them.
@@ -29,19 +28,19 @@ const (
 	lastSaveFor = 200 * time.Millisecond // how long the exit waits for the history
 )
 
-// watchVolume measures the volume, notices kills for memory, and saves the history when it has changed. That may wait for the
-// disk. It does so once more after ctx is done.
-func (a *Agent) watchVolume(ctx context.Context) {
-	kills := server.MemoryKills(server.ControlGroup)
-	for saved, last := a.snapshot().History, false; !last; _ = clock.Sleep(ctx, filesEvery) {
-		last = ctx.Err() != nil
-		if usage, err := data.UsageOf(a.settings.Data.Dir); err == nil && a.settings.Data.Volume {
+// measureVolume keeps the usage of the volume current. It may wait for the disk, which a probe or a scrape must not.
+func (a *Agent) measureVolume(ctx context.Context) {
+	for ; ctx.Err() == nil; _ = clock.Sleep(ctx, filesEvery) {
+		if usage, err := data.UsageOf(a.settings.Data.Dir); err == nil {
 			a.volume.Store(&usage)
 		}
-		if n := server.MemoryKills(server.ControlGroup); n > kills {
-			kills = n
-			a.killed.Store(time.Now().Unix())
-		}
+	}
+}
+
+// saveHistory saves the history whenever it has changed, and a last time when ctx is done.
+func (a *Agent) saveHistory(ctx context.Context) {
+	for saved, last := a.snapshot().History, false; !last; _ = clock.Sleep(ctx, filesEvery) {
+		last = ctx.Err() != nil
 		if history := a.snapshot().History; !slices.Equal(history, saved) {
 			a.save(historyFile, history, data.Cached)
 			saved = history

@@ -30,7 +30,10 @@ func New(s settings.Settings, binary string, release engine.Release, children *p
 	a.discovery = peer.NewDiscovery(a.directory, log, func(found peer.Survey) { a.report(found) })
 	start := controller.Start{ID: rand.Uint64() | 1, Epoch: time.Now().Add(-clock.Now()).Unix()}
 	start.MemoryLimit = server.MemoryLimit(server.ControlGroup)
-	start.Growth, _, _ = peer.ReadGrowth(s.Peers.File) // the first lookup reports an error
+	growth, _, err := peer.ReadGrowth(s.Peers.File)
+	if start.Growth = growth; err != nil {
+		log.Warn("can't read whether the release grows into shards", "error", err)
+	}
 	if err := loadCreated(s.Server.RunDir, &start.Created); err != nil {
 		log.Warn("can't record when this pod was created", "error", err)
 	}
