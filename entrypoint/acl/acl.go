@@ -38,7 +38,7 @@ const (
 const TestKeys = "entrypoint:verify:"
 
 const (
-	entrypointRights = "+ping +info +replconf +replicaof +bgsave +shutdown +config|get +config|set +script|load " +
+	entrypointRights = "+ping +info +slowlog|get +replconf +replicaof +bgsave +shutdown +config|get +config|set +script|load " +
 		"+client|list +client|kill +client|pause +client|unpause +acl|setuser +acl|deluser"
 	helloRights = "&" + command.HelloChannel + " +publish"
 	// Without SYNC: a replica falls back on it when its master refuses PSYNC for a moment. It would then know neither

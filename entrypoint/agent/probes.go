@@ -87,10 +87,18 @@ func (a *Agent) ready(s *controller.Snapshot) error {
 		return errors.New(cmp.Or(s.Reason, "full sync"))
 	case s.Behind.Process != observed.Process:
 		return fmt.Errorf("it has never been in sync with a master: %s", s.Reason)
-	case s.Leader != "" && s.Behind.Since > 0 && clock.Now()-s.Behind.Since > a.settings.Replication.MaxLag:
-		return fmt.Errorf("%s behind %s", (clock.Now() - s.Behind.Since).Round(time.Second), s.Leader)
+	case lag(s) > a.settings.Replication.MaxLag:
+		return fmt.Errorf("%s behind %s", lag(s).Round(time.Second), s.Leader)
 	}
 	return nil
+}
+
+// lag returns how far a replica is behind its master.
+func lag(s *controller.Snapshot) time.Duration {
+	if s.Leader == "" || s.Behind.Since == 0 {
+		return 0
+	}
+	return clock.Now() - s.Behind.Since
 }
 
 // Metrics returns the pod's metrics as of the last snapshot.
@@ -102,7 +110,7 @@ func (a *Agent) Metrics() metrics.Pod {
 		Waiting: s.NoMasterSince > 0 && clock.Now()-s.NoMasterSince >= min(waitingAfter, a.settings.Election.BootstrapWait), Fenced: s.State == mastership.StateFenced, Leaving: s.Leaving, Term: s.Promised.Number,
 		Restarts: s.Counters.Restarts, Failovers: s.Counters.Failovers, Handovers: s.Counters.Handovers, Diverged: s.Observed.Diverged, FailedSyncs: s.Observed.FailedSyncs,
 		Lost:   s.Loss.Until,
-		Copies: 1 + len(s.Peers), MaxLag: a.settings.Replication.MaxLag, Names: s.Names, OldLogins: a.oldLogins(s), Slots: s.Slots,
+		Copies: 1 + len(s.Peers), Lag: lag(s), MaxLag: a.settings.Replication.MaxLag, Names: s.Names, OldLogins: a.oldLogins(s), Slots: s.Slots,
 		Exporter: a.settings.ExporterNames,
 	}
 	if s.State == mastership.StateFollowing {

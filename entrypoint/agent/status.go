@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"time"
 
-	"github.com/helm-valkey/helm-valkey/entrypoint/clock"
 	"github.com/helm-valkey/helm-valkey/entrypoint/controller"
 	"github.com/helm-valkey/helm-valkey/entrypoint/data"
 	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
@@ -71,9 +70,8 @@ type Replication struct {
 // Memory is the server's memory, in bytes.
 type Memory struct {
 	Used   int64 `json:"used"`
-	Max    int64 `json:"max"`              // maxmemory; 0: no limit
-	Evicts bool  `json:"evicts"`           // at the limit, the server evicts keys instead of refusing writes
-	Killed int64 `json:"killed,omitempty"` // Unix time at which the kernel last killed a process of this container for memory
+	Max    int64 `json:"max"`    // maxmemory; 0: no limit
+	Evicts bool  `json:"evicts"` // at the limit, the server evicts keys instead of refusing writes
 }
 
 // Clients counts connections and commands.
@@ -121,9 +119,9 @@ func (a *Agent) Status() Status {
 		},
 		Replication: Replication{
 			Replid: i["master_replid"], Offset: i.Int("master_repl_offset"), Replid2: i["master_replid2"], SecondOffset: i.Int("second_repl_offset"),
-			LinkUp: observed.Linked(), Syncing: observed.Syncing(), InSync: s.InSync,
+			LinkUp: observed.Linked(), Syncing: observed.Syncing(), Lag: int64(lag(s).Seconds()), InSync: s.InSync,
 		},
-		Memory:        Memory{Used: i.Int("used_memory"), Max: i.Int("maxmemory"), Evicts: i["maxmemory_policy"] != "noeviction", Killed: a.killed.Load()},
+		Memory:        Memory{Used: i.Int("used_memory"), Max: i.Int("maxmemory"), Evicts: i["maxmemory_policy"] != "noeviction"},
 		Clients:       Clients{Connected: i.Int("connected_clients"), Max: i.Int("maxclients"), Operations: i.Int("instantaneous_ops_per_sec")},
 		Configuration: Configuration{Pending: observed.ConfigProblems, Users: observed.UserProblems, Changed: observed.ClientSettings},
 	}
@@ -131,9 +129,6 @@ func (a *Agent) Status() Status {
 		status.Unready = err.Error()
 	}
 	status.Ready = status.Unready == ""
-	if s.Leader != "" && s.Behind.Since > 0 {
-		status.Replication.Lag = int64((clock.Now() - s.Behind.Since).Seconds())
-	}
 	if a.endpoint != nil {
 		status.Clients.Proxied, status.Clients.MaxProxied = a.endpoint.Stats().Connections, a.settings.Proxy.MaxConnections
 	}

@@ -21,8 +21,6 @@ const usage = `usage: entrypoint COMMAND
                        Sentinels do; settings: ENTRYPOINT_* (see the documentation)
   check [PROBE]        ask this pod's own probe: startup, live or ready (default: ready)
   status               print this pod's status as JSON
-  cli [--endpoint] [ARGUMENT...]
-                       run valkey-cli or redis-cli, logged in to this pod's server or its write endpoint
   verify --write HOST:PORT [--read HOST:PORT] [--sentinel HOST:PORT] [--master-set NAME]
          [--cluster-id NAMESPACE/RELEASE --release-key-file FILE] [--timeout 30s]
          [--ca-file FILE --cert-file FILE --key-file FILE]
@@ -40,7 +38,6 @@ const usage = `usage: entrypoint COMMAND
                        make the pods move all keys to the first N shards, before the others are
                        removed. HOST is a pod, or a headless Service with all of them
   backup               copy the data of a release to a bucket; settings: the same, with ENTRYPOINT_BACKUP_*
-  backups              list the backups in that bucket
   version              print the version
 `
 
@@ -60,7 +57,7 @@ func Run(ctx context.Context, args, environ []string, stdout, stderr io.Writer) 
 		return report(check(ctx, rest, environ), stderr)
 	case "status":
 		return report(status(ctx, rest, environ, stdout), stderr)
-	case "verify", "promote", "check-shards", "repair", "shrink", "backup", "backups", "cli":
+	case "verify", "promote", "check-shards", "repair", "shrink", "backup":
 		return report(runJob(args, environ), stderr)
 	case "version":
 		fmt.Fprintln(stdout, version)

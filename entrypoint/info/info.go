@@ -11,6 +11,9 @@ import (
 // release does not have are absent, and read as zero.
 type Info map[string]string
 
+// SlowCommands is a field that the entrypoint adds: how many commands the server has put into its slow log.
+const SlowCommands = "total_slow_commands"
+
 // Replica is one replica as its master lists it ("slave0:ip=…,port=…,state=…").
 // Offset is the last acknowledged one in bytes, Lag the seconds since then.
 type Replica struct {

@@ -37,6 +37,7 @@ type Pod struct {
 	Lost            int64             // the Unix time when this pod became master without the writes of a later one; 0: never
 	FailedSyncs     int               // from the master
 	Copies          int               // of the data that there should be
+	Lag             time.Duration     // how far this replica is behind its master
 	MaxLag          time.Duration     // a replica further behind does not count
 	Names           map[string]string // pods by address
 	OldLogins       int               // clients that logged in with an old password
@@ -109,7 +110,7 @@ var fields = []struct {
 	{metric{"sync_partial_err", "valkey_partial_resyncs_denied_total", counter, "Partial resyncs that became full ones."}, ""},
 	{metric{"repl_backlog_size", "valkey_replication_backlog_size_bytes", gauge, "Size of the replication backlog."}, ""},
 	{metric{"pubsub_channels", "valkey_pubsub_channels", gauge, "Channels with subscribers."}, ""},
-	{metric{"slowlog_len", "valkey_slowlog_length", gauge, "Entries in the slow log."}, "redis_slowlog_length"},
+	{metric{info.SlowCommands, "valkey_slow_commands_total", counter, "Commands that took longer than slowlog-log-slower-than."}, ""},
 	{metric{"rdb_last_bgsave_status", "valkey_rdb_last_bgsave_ok", gauge, "1 if the last snapshot succeeded."}, "redis_rdb_last_bgsave_status"},
 	{metric{"aof_last_write_status", "valkey_aof_last_write_ok", gauge, "1 if the last write to the append-only file succeeded."}, "redis_aof_last_write_status"},
 	{metric{"aof_last_bgrewrite_status", "valkey_aof_last_rewrite_ok", gauge, "1 if the last rewrite of the append-only file succeeded."}, ""},
@@ -226,6 +227,7 @@ func (w writer) replication(s Pod) {
 		w.one("valkey_master_link_up", gauge, "1 if this replica's link to its master is up.", bit(s.Info["master_link_status"] == "up"))
 		w.one("valkey_master_sync_in_progress", gauge, "1 during a full sync from the master.", bit(s.Info.Is("master_sync_in_progress")))
 		w.one("valkey_master_last_io_seconds", gauge, "Seconds since this replica last heard of its master; -1 without a link.", s.Info.Int("master_last_io_seconds_ago"))
+		w.one("valkey_master_lag_seconds", gauge, "Seconds by which this replica's data is behind its master's.", int(s.Lag.Seconds()))
 	case "master":
 		w.master(s)
 	default:

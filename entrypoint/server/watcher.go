@@ -3,9 +3,11 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"os"
+	"strconv"
 	"time"
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/certs"
@@ -43,6 +45,7 @@ type watcher struct {
 	plainPort      int           // where it listens without TLS; 0: nowhere
 	gate           gate          // see cluster.go
 	seeding        seeding
+	noSlowLog      bool          // SLOWLOG was renamed; asking again would count as an error each time
 	answersReads   bool          // the server answers reads without a master, too
 	started        time.Duration // when the process started
 
@@ -182,7 +185,25 @@ func (w *watcher) readInfo() (info.Info, error) {
 	if err != nil {
 		return nil, err
 	}
-	return info.Parse(reply.Str + commands.Str), nil
+	now := info.Parse(reply.Str + commands.Str)
+	now[info.SlowCommands], err = w.countSlowCommands()
+	return now, err
+}
+
+// countSlowCommands returns how many commands the process has put into its slow log. The log numbers its entries.
+func (w *watcher) countSlowCommands() (string, error) {
+	if w.noSlowLog {
+		return "", nil
+	}
+	newest, err := w.do("SLOWLOG", "GET", "1")
+	w.noSlowLog = resp.IsCode(err, "ERR")
+	if refused := resp.Error(""); err != nil && !errors.As(err, &refused) {
+		return "", err
+	}
+	if len(newest.Array) == 0 || len(newest.Array[0].Array) == 0 {
+		return cmp.Or(w.status.Info[info.SlowCommands], "0"), nil // the numbers go on after SLOWLOG RESET
+	}
+	return strconv.FormatInt(newest.Array[0].Array[0].Int+1, 10), nil
 }
 
 // errEnds ends the wait for a reply because the server or its pod ends.

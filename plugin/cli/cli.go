@@ -20,7 +20,7 @@ const (
 
 // Run runs the command and returns its exit code.
 func Run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
-	a := app{streams: streams{in: newInterruptible(ctx, stdin), out: stdout, err: stderr}, stdin: stdin}
+	a := app{streams: streams{in: newInterruptible(ctx, stdin), out: stdout, err: stderr}}
 	root := a.root()
 	root.SetArgs(args)
 	root.SetOut(stdout)
@@ -57,8 +57,7 @@ func (e *usageError) Error() string { return e.text }
 // app is one run of the program.
 type app struct {
 	streams
-	stdin   io.Reader // as it was given, for programs that need a terminal
-	started bool      // the command line was read, and its command called
+	started bool // the command line was read, and its command called
 	code    int
 }
 
@@ -80,9 +79,6 @@ func (a *app) root() *cobra.Command {
 	root.AddCommand(
 		a.status(),
 		a.history(),
-		a.logs(),
-		a.prompt(),
-		a.report(),
 		a.lint(),
 		a.migrate(),
 		a.postRender(),
@@ -90,8 +86,6 @@ func (a *app) root() *cobra.Command {
 		a.promote(),
 		a.checkShards(),
 		a.backup(),
-		a.backups(),
-		a.restore(),
 		a.resize(),
 		a.explain(),
 		a.rules(),

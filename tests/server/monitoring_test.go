@@ -15,6 +15,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"syscall"
 	"testing"
@@ -27,6 +28,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/yaml"
 
+	"github.com/helm-valkey/helm-valkey/entrypoint/certs/certstest"
 	"github.com/helm-valkey/helm-valkey/tests/server/release"
 )
 
@@ -79,6 +81,9 @@ var symptoms = map[string][]string{
 	"ValkeyVolumeAlmostFull":          {"valkey_volume_used_bytes 70x70 85x70", "valkey_volume_size_bytes 100x140"},
 	"ValkeyFailoversRepeat":           {"valkey_failovers_total 0x30 2x40 5x70"},
 	"ValkeyFullSyncsFail":             {"valkey_failed_full_syncs_total 0x50 1x20 2+1x70"},
+	"ValkeyFullSyncsRepeat":           {"valkey_full_resyncs_total 0x20 8x20 8+1x100"},
+	"ValkeyReplicaLags":               {"valkey_master_lag_seconds 60x140", "valkey_master_link_up 0x70 1x70"},
+	"ValkeyKilledForMemory":           {"kube_pod_container_status_restarts_total 0x30 1x40 2x70", "kube_pod_container_status_last_terminated_reason{reason='OOMKilled'} _x70 1x70"},
 	"ValkeyClientsNearLimit":          {"valkey_connected_clients 80x70 95x70", "valkey_max_clients 100x140"},
 	"ValkeyBackupFailed":              {"valkey_backup_last_attempt_timestamp_seconds 1x5 2x140", "valkey_backup_last_success_timestamp_seconds 1x145"},
 	"ValkeyWritesUnconfirmed":         {"valkey_endpoint_unconfirmed_writes_total 0x70 1+1x70"},
@@ -109,7 +114,8 @@ func TestAlerts(t *testing.T) {
 		series := []any{map[string]string{"series": `valkey_up{namespace="other",pod="hv-master-0"}`, "values": "0x140"}}
 		for _, line := range symptoms[rule.Alert] {
 			name, values, _ := strings.Cut(line, " ")
-			series = append(series, map[string]string{"series": name + "{" + pod + "}", "values": values})
+			name, more, _ := strings.Cut(strings.TrimSuffix(name, "}"), "{")
+			series = append(series, map[string]string{"series": name + "{" + pod + "," + more + "}", "values": values})
 		}
 		labels := map[string]string{"severity": rule.Labels["severity"], "namespace": "test"}
 		if rule.Alert != "ValkeyGone" && !strings.Contains(rule.Expr.String(), "by (namespace)") {
@@ -218,15 +224,21 @@ func (p prometheus) raised(names ...string) error {
 // failover, and the failover must be visible.
 func TestMonitoring(t *testing.T) {
 	t.Parallel()
-	r := release.Run(t, release.Options{Replicas: 2, Failover: "safe", Persistence: "aof", Password: password, Configuration: "maxmemory 100mb"})
+	r := release.New(t, release.Options{Replicas: 2, Failover: "safe", Persistence: "aof", Password: password, Configuration: "maxmemory 100mb"})
+	r.OnlyTLS(certstest.New("test"))
+	r.Start()
+	r.WaitInSync()
 	p := startPrometheus(t, r)
+	said, err := r.Backup(release.RunStore(t).Beside(r))
+	require.NoError(t, err, said)
+	panels, annotations := queries(t)
 	load := r.LoadWith(r.Clients())
 	draw := func() {
 		t.Helper()
 		release.Eventually(t, release.Patience, "data for all panels", func() error {
 			r.Replicas[0].Do("GET", "key")
 			var errs []error
-			for _, query := range queries(t) {
+			for _, query := range panels {
 				errs = append(errs, p.hasData(query))
 			}
 			return errors.Join(errs...)
@@ -234,10 +246,12 @@ func TestMonitoring(t *testing.T) {
 	}
 	draw()
 	require.NoError(t, p.raised())
+	require.Error(t, p.hasData(annotations[0]), "there was no failover")
 	old := r.Leader()
 	r.Isolate(release.Drop, old)
 	release.Eventually(t, release.Patience, "alerts on a master that was cut off", func() error { return p.raised("ValkeyFenced", "ValkeyReplicasMissing") })
 	draw()
+	release.Eventually(t, release.Patience, "an annotation of the failover", func() error { return p.hasData(annotations[0]) })
 	for _, pod := range r.Pods() {
 		r.Isolate(release.Drop, pod)
 	}
@@ -251,25 +265,61 @@ func TestMonitoring(t *testing.T) {
 	release.Eventually(t, release.Patience, "an alert on the end of all pods", func() error { return p.raised("ValkeyGone") })
 }
 
-// queries are those of all panels of the dashboard.
-func queries(t *testing.T) []string {
+// queries returns those of the dashboard.
+func queries(t *testing.T) (panels, annotations []string) {
 	t.Helper()
 	var file struct{ Data map[string]string }
 	rendered(t, "metrics-dashboard.yaml", &file)
-	var all []string
 	for _, content := range file.Data {
 		var dashboard struct {
-			Panels []struct{ Targets []struct{ Expr string } }
+			Panels      []struct{ Targets []struct{ Expr string } }
+			Annotations struct{ List []struct{ Expr string } }
 		}
 		require.NoError(t, json.Unmarshal([]byte(content), &dashboard))
 		for _, panel := range dashboard.Panels {
 			for _, target := range panel.Targets {
-				all = append(all, target.Expr)
+				panels = append(panels, target.Expr)
 			}
 		}
+		for _, annotation := range dashboard.Annotations.List {
+			annotations = append(annotations, annotation.Expr)
+		}
 	}
-	require.NotEmpty(t, all)
-	return all
+	require.NotEmpty(t, panels)
+	require.NotEmpty(t, annotations)
+	return panels, annotations
+}
+
+// Slow commands are counted, also beyond what the slow log keeps, and after it was emptied.
+func TestSlowCommands(t *testing.T) {
+	t.Parallel()
+	p := release.Run(t, release.Options{Standalone: true, Configuration: "slowlog-max-len 1"}).Master
+	count := func() int {
+		n, err := strconv.Atoi(p.Metric("valkey_slow_commands_total"))
+		require.NoError(t, err)
+		return n
+	}
+	// With this limit, every command is slow.
+	p.Do("CONFIG", "SET", "slowlog-log-slower-than", "0")
+	for range 20 {
+		p.Do("GET", "key")
+	}
+	p.Do("CONFIG", "SET", "slowlog-log-slower-than", "-1")
+	release.Eventually(t, release.Patience, "20 slow commands", func() error {
+		if n := count(); n < 20 {
+			return fmt.Errorf("there are %d", n)
+		}
+		return nil
+	})
+	p.Do("SLOWLOG", "RESET")
+	p.Do("SET", "key", "value")
+	release.Eventually(t, release.Patience, "newer metrics", func() error {
+		if scrape(t, p)["valkey_db_keys"] == nil {
+			return errors.New("they have no key")
+		}
+		return nil
+	})
+	require.GreaterOrEqual(t, count(), 20)
 }
 
 // expected are the metrics in the dashboards of redis_exporter's repository, and in the alerts that people

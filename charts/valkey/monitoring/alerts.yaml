@@ -65,6 +65,21 @@ groups:
           annotations:
             summary: "{{ $labels.pod }} fails again and again to copy the data of its master"
             runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#replicas-are-missing
+        - alert: ValkeyFullSyncsRepeat
+          # A rollout or a backup needs some, but not for half an hour.
+          expr: increase(valkey_full_resyncs_total[10m]) > 2.5
+          for: 30m
+          labels: {severity: warning}
+          annotations:
+            summary: "Replicas copy all data of {{ $labels.pod }} again and again"
+            runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#a-replica-cant-keep-up
+        - alert: ValkeyReplicaLags
+          expr: valkey_master_lag_seconds > 10 and valkey_master_link_up == 1
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: "{{ $labels.pod }} is {{ $value | humanizeDuration }} behind its master"
+            runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#a-replica-cant-keep-up
         - alert: ValkeyClientsNearLimit
           expr: valkey_connected_clients / valkey_max_clients > 0.9
           for: 5m
@@ -91,6 +106,13 @@ groups:
           annotations:
             summary: "The server in {{ $labels.pod }} crashed and was restarted"
             runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#the-server-crashes
+        - alert: ValkeyKilledForMemory
+          # The kernel kills the entrypoint with the server, so only kube-state-metrics can tell.
+          expr: max by (namespace, pod) (increase(kube_pod_container_status_restarts_total[1h]) > 0 and on (namespace, pod, container) kube_pod_container_status_last_terminated_reason{reason='OOMKilled'} == 1)
+          labels: {severity: warning}
+          annotations:
+            summary: "{{ $labels.pod }} exceeded its memory limit and was killed"
+            runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#memory-is-almost-full
         - alert: ValkeyMemoryAlmostFull
           # A cache that evicts keys is full all the time, as it should be.
           expr: valkey_memory_used_bytes / (valkey_memory_max_bytes > 0) > $memory unless increase(valkey_evicted_keys_total[1h]) > 0

@@ -22,10 +22,10 @@ metricRelabelings:
 {{- end -}}
 
 {{/*
-valkey.scoped: dict "root" "queries" → the same text, in which each metric of this chart is that of the
-release's pods. Both kinds of monitors give metrics these labels.
+valkey.scoped: dict "root" "queries" → the same text, in which each metric of this chart or of kube-state-metrics
+is that of the release's pods. Both kinds of monitors give metrics these labels.
 */}}
 {{- define "valkey.scoped" -}}
 {{- $pods := printf "{namespace='%s',pod=~'%s-(master|replica|sentinel|shard-[0-9]+)-[0-9]+'}" (include "valkey.namespace" .root) (include "valkey.fullname" .root) -}}
-{{- regexReplaceAll "\\b(valkey_[a-z_]+)" .queries (printf "${1}%s" $pods) | replace "}{" "," -}}
+{{- regexReplaceAll "\\b((valkey|kube_pod)_[a-z_]+)" .queries (printf "${1}%s" $pods) | replace "}{" "," -}}
 {{- end -}}

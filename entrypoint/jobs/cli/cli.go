@@ -34,10 +34,6 @@ func Run(ctx context.Context, args, environ []string, stdout, stderr io.Writer) 
 		err = runShrink(ctx, rest, stdout)
 	case "backup":
 		err = runBackup(ctx, environ, stdout)
-	case "backups":
-		err = listBackups(ctx, environ, stdout)
-	case "cli":
-		err = prompt(rest, environ)
 	case "restore":
 		err = restore(ctx, rest, environ, stdout)
 	default:
