@@ -43,7 +43,7 @@ const (
 	helloRights = "&" + command.HelloChannel + " +publish"
 	// Without SYNC: a replica falls back on it when its master refuses PSYNC for a moment. It would then know neither
 	// the id of its history nor its offset, and confirm no write.
-	replicationRights = "+ping +info +replconf +psync +command +eval"
+	replicationRights = "+ping +info +replconf +psync +command +eval +client|list"
 	// For the marks with which the write endpoint tracks a replica (endpoint/replica.go).
 	markRights = "+publish +subscribe &" + command.MarkChannel + "*"
 	// In a sharded release, where the servers are a cluster.

@@ -3,7 +3,9 @@
 package agent
 
 import (
+	"github.com/helm-valkey/helm-valkey/entrypoint/clients"
 	"github.com/helm-valkey/helm-valkey/entrypoint/controller"
+	"github.com/helm-valkey/helm-valkey/entrypoint/mastership"
 	"github.com/helm-valkey/helm-valkey/entrypoint/peer"
 	"github.com/helm-valkey/helm-valkey/entrypoint/port"
 )
@@ -18,6 +20,16 @@ func (a *Agent) answer(request controller.Envelope) any {
 		return a.promote(*request.Promote)
 	case request.Shrink != nil:
 		return a.shrink(*request.Shrink)
+	case request.Switchover != nil:
+		return a.switchOver(*request.Switchover)
+	case request.Status && a.sentinel != nil:
+		return a.SentinelStatus()
+	case request.Status:
+		return a.Status()
+	case request.Clients != nil && a.endpoint == nil:
+		return clients.Page{}
+	case request.Clients != nil:
+		return a.endpoint.Clients(*request.Clients)
 	case request.Repair != nil:
 		return a.server.Repair(*request.Repair)
 	case request.HandOver != "":
@@ -37,6 +49,17 @@ func (a *Agent) answer(request controller.Envelope) any {
 	case answer := <-incoming.Answer:
 		return answer
 	case <-voter.ended:
+		return nil
+	}
+}
+
+func (a *Agent) switchOver(to string) any {
+	order := controller.SwitchoverOrder{To: to, Answer: make(chan mastership.Switchover, 1)}
+	a.report(order)
+	select {
+	case answer := <-order.Answer:
+		return answer
+	case <-a.ended:
 		return nil
 	}
 }

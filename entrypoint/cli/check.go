@@ -33,7 +33,7 @@ func check(ctx context.Context, args, environ []string) error {
 // status prints this pod's /status. It works with kubectl exec, even if the HTTP port is not reachable.
 func status(ctx context.Context, args, environ []string, stdout io.Writer) error {
 	if len(args) > 0 {
-		return exit.Usage("status takes no arguments")
+		return exit.Usage("status takes nothing but --text")
 	}
 	answer, _, err := ask(ctx, environ, "status")
 	if err == nil {

@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"slices"
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/exit"
 )
@@ -20,7 +21,9 @@ const usage = `usage: entrypoint COMMAND
   run                  run a pod: start and guard the server, or tell clients where the master is, as
                        Sentinels do; settings: ENTRYPOINT_* (see the documentation)
   check [PROBE]        ask this pod's own probe: startup, live or ready (default: ready)
-  status               print this pod's status as JSON
+  status [--text]      print this pod's status as JSON. With --text: the whole release, with its problems
+  clients [--each | --json]
+                       show who is connected to this pod: sums by address, user and name, or each connection
   verify --write HOST:PORT [--read HOST:PORT] [--sentinel HOST:PORT] [--master-set NAME]
          [--cluster-id NAMESPACE/RELEASE --release-key-file FILE] [--timeout 30s]
          [--ca-file FILE --cert-file FILE --key-file FILE]
@@ -29,6 +32,8 @@ const usage = `usage: entrypoint COMMAND
   promote [--timeout 60s] [--no-fence | --source-is-gone]
                        make this release the master in place of the external server that it follows:
                        that server first stops accepting writes, so that none is lost
+  switchover [--timeout 30s] [POD]
+                       hand mastership over to POD, or to the best replica. With shards: in this pod's shard
   check-shards [--watch 30s]
                        find keys and commands of this release that would not work with shards
   repair [--set-aside] if the server can't load this pod's data, load the part before the damage.
@@ -56,8 +61,11 @@ func Run(ctx context.Context, args, environ []string, stdout, stderr io.Writer) 
 	case "check":
 		return report(check(ctx, rest, environ), stderr)
 	case "status":
+		if slices.Contains(rest, "--text") {
+			return report(runJob(args, environ), stderr)
+		}
 		return report(status(ctx, rest, environ, stdout), stderr)
-	case "verify", "promote", "check-shards", "repair", "shrink", "backup":
+	case "verify", "promote", "switchover", "clients", "check-shards", "repair", "shrink", "backup":
 		return report(runJob(args, environ), stderr)
 	case "version":
 		fmt.Fprintln(stdout, version)

@@ -7,7 +7,7 @@
 // carried out:
 //
 //	messages.go      messages between pods; registry.go keeps their addresses
-//	handover.go      hands mastership over
+//	handover.go      hands mastership over; switchover.go does that when an operator asks
 //	endpoint.go      points the write endpoint to the master
 //	sentinel.go      tells clients where the master is, in a Sentinel's pod
 //	leave.go         shuts the pod down
@@ -259,6 +259,8 @@ func (c *Controller) handleRare(event any) {
 		c.moved(e)
 	case ShrinkOrder:
 		e.Answer <- c.applyShrink(e)
+	case SwitchoverOrder:
+		e.Answer <- c.switchOver(e.To)
 	case ShardReported:
 		c.updateShard(e)
 	case ShardGone:

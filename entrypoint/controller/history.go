@@ -73,6 +73,8 @@ func (c *Controller) whyNotMaster(killed bool) string {
 		return "its server crashed"
 	case c.status.State == mastership.StateFenced:
 		return "most pods did not answer it"
+	case c.status.Switchover:
+		return "switchover"
 	case handsOver && c.leaving.requested():
 		return "it was told to stop"
 	case handsOver && c.diskFailed():

@@ -31,6 +31,10 @@ type Envelope struct {
 	Repair   *server.Repair       `json:"repair,omitempty"`
 	HandOver string               `json:"handOver,omitempty"` // asks the master for a handover; in the answer: why it refuses
 	Replaced bool                 `json:"replaced,omitempty"` // in an answer: a later pod has the receiver's name
+	// Switchover asks the master to hand over to a pod, or to the best one. The answer is a mastership.Switchover.
+	Switchover *string `json:"switchover,omitempty"`
+	Status     bool    `json:"status,omitempty"`  // asks for what /status shows
+	Clients    *int    `json:"clients,omitempty"` // asks for the clients.Page that begins there
 	// Unreplicated carries scripts and settings of clients.
 	Unreplicated *unreplicated.Message `json:"unreplicated,omitempty"`
 	migrate.Message

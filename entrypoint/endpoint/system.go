@@ -178,6 +178,14 @@ func peer(fd int) net.Addr {
 	}
 }
 
+// idleFor returns how long a TCP socket has received nothing. The kernel keeps that time anyway.
+func idleFor(fd int) time.Duration {
+	var info syscall.TCPInfo
+	size := uint32(syscall.SizeofTCPInfo)
+	_, _, _ = syscall.RawSyscall6(syscall.SYS_GETSOCKOPT, uintptr(fd), syscall.IPPROTO_TCP, syscall.TCP_INFO, uintptr(unsafe.Pointer(&info)), uintptr(unsafe.Pointer(&size)), 0)
+	return time.Duration(info.Last_data_recv) * time.Millisecond
+}
+
 // waiter waits for the events of one epoll descriptor.
 type waiter struct {
 	epoll  int

@@ -108,6 +108,7 @@ type HandoverEnded struct {
 type Order struct {
 	HandoverTo string // make this pod master, as soon as it is in sync
 	Once       bool   // do not retry HandoverTo
+	Switchover bool   // HandoverTo is an operator's choice, and may be this pod: see CheckSwitchover
 	Follow     string // follow this external master: the agent has checked that no data gets lost
 	Promote    bool   // stop following the external master
 	Restored   bool   // the master's server has loaded the backup, or there is nothing to restore

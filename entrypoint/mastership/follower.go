@@ -28,7 +28,7 @@ func (m *Machine) handleHeartbeat(e *Message) {
 		m.becomeFollower(e)
 	}
 	m.votedFor, m.votedUntil = e.From, m.now+LeaseTime
-	f.heartbeat, f.arrived = *e, m.now
+	f.heartbeat, f.arrived, m.chosen = *e, m.now, e.Lease.Chosen
 	if m.successor = e.Successor; m.leaving.deadline > 0 {
 		m.successor = ""
 	}

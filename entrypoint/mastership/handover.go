@@ -10,6 +10,7 @@ type handover struct {
 	running bool   // the agent transfers the last writes
 	order   string // Order.HandoverTo
 	once    bool   // Order.Once
+	chosen  bool   // Order.Switchover
 }
 
 // handoverRetry is the time between two attempts to hand over to the same pod.
@@ -102,7 +103,7 @@ func (m *Machine) handoverTarget() string {
 		m.wake(m.leaving.handOverAt)
 	case m.leaving.deadline > 0, m.reserve() && !best.state.Reserve:
 		return best.Name
-	case best.Name == m.config.Home && !best.state.Reserve && m.config.Failback > 0 && r.healthySince > 0:
+	case best.Name == m.config.Home && !best.state.Reserve && m.config.Failback > 0 && r.healthySince > 0 && !m.chosen:
 		if m.now-r.healthySince >= m.config.Failback {
 			return best.Name
 		}
@@ -171,8 +172,10 @@ func (m *Machine) handleOrder(e Order) {
 		}
 		return
 	}
-	if e.HandoverTo != "" {
-		m.leading.handover.order, m.leading.handover.once = e.HandoverTo, e.Once
+	if h := &m.leading.handover; e.Switchover && e.HandoverTo == m.config.Pod {
+		m.chosen = true
+	} else if e.HandoverTo != "" {
+		h.order, h.once, h.chosen = e.HandoverTo, e.Once, e.Switchover
 	}
 	if e.Promote {
 		m.promote()

@@ -31,6 +31,7 @@ type Machine struct {
 	votedFor    string        // the pod that has this pod's vote, or its promise not to elect another one ...
 	votedUntil  time.Duration // ... until then
 	successor   string        // the pod that takes over in a handover; it has everything
+	chosen      bool          // by an operator: as master, this pod does not give mastership back to Home
 	endedTerm   Term          // the latest term that its master or candidate has ended
 
 	following following

@@ -59,7 +59,7 @@ func (m *Machine) stepMaster() {
 func (m *Machine) stepDown() {
 	m.role, m.leader, m.leaderSince, m.candidacy.noMasterSince = follower, "", m.now, m.now
 	m.votedFor, m.successor, m.votedUntil = "", "", m.now
-	m.leading = leading{}
+	m.leading, m.chosen = leading{}, false
 	m.following = following{}
 	m.out.Poll = true
 }
@@ -156,7 +156,7 @@ func (m *Machine) heartbeatFor(p *peer, poll bool) Message {
 		e.Lease.History, e.Lease.Offset, e.Lease.Alone = h, m.server.Offset, !m.leading.named
 	}
 	if p.Name == m.leading.handover.to {
-		e.Successor = p.Name
+		e.Successor, e.Lease.Chosen = p.Name, m.switchesOver()
 	}
 	return e
 }

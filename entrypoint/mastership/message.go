@@ -81,5 +81,6 @@ type Lease struct {
 	Poll    bool          `json:"poll,omitempty"`    // poll the server, and answer again
 	Join    bool          `json:"join,omitempty"`    // the receiver may replicate: a majority knows it as a member, and the master is promoted
 	Hung    bool          `json:"hung,omitempty"`    // the master's server hangs: do not begin a full sync from it, which would drop the receiver's data
+	Chosen  bool          `json:"chosen,omitempty"`  // the receiver is the successor in a switchover
 	Go      bool          `json:"go,omitempty"`      // the receiver may exit now
 }

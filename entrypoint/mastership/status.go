@@ -32,18 +32,19 @@ func (m *Machine) Target() Target {
 
 // Status is the state of the machine for people.
 type Status struct {
-	State     string   `json:"state"`            // one of the constants
-	Reason    string   `json:"reason,omitempty"` // what the pod waits for
-	Leader    string   `json:"leader,omitempty"` // the master; also "" while it restores a backup
-	Promised  Term     `json:"promised"`
-	Members   []Member `json:"members"`
-	InSync    []string `json:"inSync,omitempty"` // a master's replicas
-	Source    string   `json:"source,omitempty"` // the external master that the data comes from
-	Copies    bool     `json:"copies,omitempty"` // the release follows Source, and has no master of its own
-	Loss      Loss     `json:"loss,omitzero"`    // as in Record
-	Restores  bool     `json:"-"`                // the elected master does not hold the backup yet
-	Successor string   `json:"-"`                // the pod that takes over in a handover
-	Hung      bool     `json:"-"`                // the master's server hangs
+	State      string   `json:"state"`            // one of the constants
+	Reason     string   `json:"reason,omitempty"` // what the pod waits for
+	Leader     string   `json:"leader,omitempty"` // the master; also "" while it restores a backup
+	Promised   Term     `json:"promised"`
+	Members    []Member `json:"members"`
+	InSync     []string `json:"inSync,omitempty"` // a master's replicas
+	Source     string   `json:"source,omitempty"` // the external master that the data comes from
+	Copies     bool     `json:"copies,omitempty"` // the release follows Source, and has no master of its own
+	Loss       Loss     `json:"loss,omitzero"`    // as in Record
+	Restores   bool     `json:"-"`                // the elected master does not hold the backup yet
+	Successor  string   `json:"-"`                // the pod that takes over in a handover
+	Switchover bool     `json:"-"`                // this master hands over because an operator asked for it
+	Hung       bool     `json:"-"`                // the master's server hangs
 }
 
 // The states of a pod.
@@ -64,7 +65,7 @@ func (m *Machine) Status() Status {
 	s := Status{
 		Promised: m.record.Promised, Members: m.record.Members.Pods,
 		Source: m.record.Members.Source, Copies: m.followsExternal(), Loss: m.record.Loss, Successor: m.successor,
-		Hung: m.following.heartbeat.Lease.Hung || m.role == master && m.hungSince > 0,
+		Hung: m.following.heartbeat.Lease.Hung || m.role == master && m.hungSince > 0, Switchover: m.switchesOver(),
 	}
 	if s.Restores = m.restoring(); !s.Restores {
 		s.Leader = m.leader

@@ -7,6 +7,7 @@
 //	POD_IP                the address that this pod announces (required beside MASTER)
 //	ANNOUNCE_HOST         the name or address by which Sentinels tell clients of this pod (default: POD_IP)
 //	CLUSTER_ID            "<namespace>/<release>"; peers of another id are refused
+//	RELEASE               the name of the Helm release, for commands that are shown to people (default "RELEASE")
 //	ROLE                  master, replica or sentinel: which StatefulSet this pod belongs to; shard: one of a sharded release; backup: none, it makes a backup (required)
 //	MASTER                host name of the master's pod, in a shard of its first; empty for a standalone server
 //	PEERS_FILE            file with the host names of all expected pods, one per line, those of a shard together; read again whenever it changes
@@ -142,6 +143,7 @@ type Settings struct {
 	PodName, PodIP string
 	AnnounceHost   string
 	ClusterID      string
+	Release        string
 	Role           string
 	Shard          string  // the StatefulSet whose pods elect a master among them; "" if the release has no shards
 	Home           string  // the host name of the pod that begins as master: see MASTER
@@ -250,6 +252,7 @@ func Read(environ []string) (Settings, error) {
 		PodName:       r.required("POD_NAME"),
 		PodIP:         r.address("POD_IP"),
 		ClusterID:     r.text("CLUSTER_ID", ""),
+		Release:       r.text("RELEASE", "RELEASE"),
 		Role:          r.oneOf("ROLE", "", Master, Replica, Sentinel, Shard, Backup),
 		Home:          r.text("MASTER", ""),
 		HTTPAddress:   r.text("HTTP_ADDRESS", ":9121"),

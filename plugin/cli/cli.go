@@ -79,6 +79,8 @@ func (a *app) root() *cobra.Command {
 	root.AddCommand(
 		a.status(),
 		a.history(),
+		a.switchover(),
+		a.clients(),
 		a.lint(),
 		a.migrate(),
 		a.postRender(),

@@ -76,7 +76,12 @@ func (s streams) runInFirstPod(ctx context.Context, release string, command ...s
 	if err != nil {
 		return 0, fmt.Errorf("read release %s: %w", release, err)
 	}
-	err = kubectl.Exec(ctx, pod, s.out, s.err, command...)
+	return s.runIn(ctx, kubectl, pod, command...)
+}
+
+// runIn runs a command that prints its errors itself.
+func (s streams) runIn(ctx context.Context, kubectl driver.Kubectl, in driver.Container, command ...string) (int, error) {
+	err := kubectl.Exec(ctx, in, s.out, s.err, command...)
 	var failed *exec.ExitError
 	if errors.As(err, &failed) && ctx.Err() == nil {
 		return Failure, nil // it has said why

@@ -146,6 +146,17 @@ func (s streams) runHistory(ctx context.Context, name string, timeout time.Durat
 // readReleases collects the state of a release from Kubernetes and from its pods. Without a name, it does so for all releases in
 // all namespaces.
 func readReleases(ctx context.Context, kubectl driver.Kubectl, name string, timeout time.Duration) ([]*status.Release, error) {
+	releases, err := findReleases(ctx, kubectl, name)
+	for _, r := range releases {
+		ask(ctx, kubectl, r.Namespace, r.Pods, timeout)
+		findCauses(ctx, kubectl, r, timeout)
+		r.Judge(time.Now())
+	}
+	return releases, err
+}
+
+// findReleases is readReleases with only what Kubernetes knows.
+func findReleases(ctx context.Context, kubectl driver.Kubectl, name string) ([]*status.Release, error) {
 	namespace, selector, flags := os.Getenv("HELM_NAMESPACE"), ours.InstanceLabel+"="+name, []string{}
 	if name == "" {
 		selector, flags = ours.FullnameLabel, []string{"--all-namespaces"}
@@ -161,11 +172,6 @@ func readReleases(ctx context.Context, kubectl driver.Kubectl, name string, time
 		return nil, errors.New("no release of the valkey chart in any namespace")
 	default:
 		return nil, fmt.Errorf("no release %s of the valkey chart in namespace %s: name another with --namespace", name, cmp.Or(namespace, "default"))
-	}
-	for _, r := range releases {
-		ask(ctx, kubectl, r.Namespace, r.Pods, timeout)
-		findCauses(ctx, kubectl, r, timeout)
-		r.Judge(time.Now())
 	}
 	return releases, nil
 }

@@ -330,6 +330,8 @@ func (r *Release) volume(p *Pod) {
 	}
 	limit, fix := volumeFull, fmt.Sprintf("helm valkey resize RELEASE %dGi", 2*((max(u.Size, p.claimed)-1)>>30+1))
 	switch {
+	case p.byName:
+		fix = "enlarge the volume, or free space if it shares a disk with others: kubectl get pvc"
 	case p.claimed == 0 && len(p.claims) > 0: // an existingClaim
 		fix = "enlarge its claim: kubectl describe pvc " + strings.Join(p.claims, " ")
 	case p.claimed > 0 && u.Size > 2*p.claimed:

@@ -51,6 +51,7 @@ type Pod struct {
 	tlsSecret string
 	container string // that doesn't run
 	ready     bool
+	byName    bool  // only its name is known: see ByName
 	claimed   int64 // the size of its data volume, as requested
 	upgrading bool  // its StatefulSet has pods of an earlier revision
 }
@@ -210,11 +211,17 @@ func Pods(objects []manifest.Object, now time.Time) []*Pod {
 			all = append(all, p)
 		}
 	}
-	order := []string{ours.Cluster, ours.Master, ours.Replica, ours.Sentinel}
-	slices.SortStableFunc(all, func(a, b *Pod) int {
-		return cmp.Or(cmp.Compare(len(a.Group), len(b.Group)), cmp.Compare(a.Group, b.Group), cmp.Compare(slices.Index(order, a.Component), slices.Index(order, b.Component)))
-	})
+	slices.SortStableFunc(all, (*Pod).compare)
 	return all
+}
+
+// Serves reports whether Kubernetes sends clients to the pod.
+func (p *Pod) Serves() bool { return p.ready && p.Stopping == "" }
+
+// compare orders pods by group and component.
+func (p *Pod) compare(q *Pod) int {
+	order := []string{ours.Cluster, ours.Master, ours.Replica, ours.Sentinel}
+	return cmp.Or(cmp.Compare(len(p.Group), len(q.Group)), cmp.Compare(p.Group, q.Group), cmp.Compare(slices.Index(order, p.Component), slices.Index(order, q.Component)))
 }
 
 // recent is how long an OOMKilled container is reported.

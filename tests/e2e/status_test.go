@@ -51,6 +51,33 @@ func TestStatusNamesTheCause(t *testing.T) {
 	}
 }
 
+// What an engineer on call does with a release that works, while clients write.
+func TestOnCall(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs in the stage long; the stage server tests the same commands without the plugin")
+	}
+	t.Parallel()
+	r := cluster.New(t, "call", cluster.Helm4, cluster.Newest(t, "valkey"))
+	r.Install(values{"timeouts": values{"failback": "1s"}})
+	plugin := func(args ...string) string {
+		said, err := r.Plugin(args...)
+		require.NoError(t, err, said)
+		t.Log("\n" + said)
+		return said
+	}
+	chosen, lives := r.PodName(cluster.Replica, 1), r.Lives(cluster.Master)
+	stopped(r, func() {
+		require.Contains(t, plugin("switchover", r.Name, chosen), chosen+" is master now")
+		require.Regexp(t, `\d +endpoint +\S+ +default`, plugin("clients", r.Name))
+		require.Regexp(t, chosen+` .* switchover`, plugin("history", r.Name, "--timeout", "30s"))
+		text, _ := r.TryKubectl(nil, "exec", r.PodName(cluster.Master, 0), "--", "/opt/entrypoint/entrypoint", "status", "--text")
+		t.Log("\n" + text)
+		require.Regexp(t, chosen+` +master (?s:.*)\ncall in namespace `+r.Namespace, text)
+		require.Contains(t, plugin("switchover", r.Name), "in place of "+chosen)
+	})
+	require.Equal(t, lives, r.Lives(cluster.Master))
+}
+
 func requireCause(t *testing.T, r *cluster.Release, cause string) {
 	t.Helper()
 	var said string

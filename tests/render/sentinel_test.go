@@ -106,7 +106,7 @@ func TestSentinelPods(t *testing.T) {
 	c := server(t, set)
 	require.Equal(t, []string{"/opt/entrypoint/entrypoint", "run"}, c.Command)
 	require.Equal(t, []string{
-		"CLUSTER_ID", "KEY_FILE", "MASTER", "PASSWORD_FILE", "PEERS_FILE", "PEER_SERVICES", "POD_IP", "POD_NAME", "ROLE", "SENTINELS_FILE", "SERVER", "USERS_FILES",
+		"CLUSTER_ID", "KEY_FILE", "MASTER", "PASSWORD_FILE", "PEERS_FILE", "PEER_SERVICES", "POD_IP", "POD_NAME", "RELEASE", "ROLE", "SENTINELS_FILE", "SERVER", "USERS_FILES",
 	}, variables(c))
 	require.Equal(t, []string{"sentinel", "http", "control"}, portNames(c))
 	var mounts []string

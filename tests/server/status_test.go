@@ -51,6 +51,46 @@ func TestStatus(t *testing.T) {
 	require.Contains(t, string(answer), "most pods did not answer it")
 }
 
+// expectText waits until what `entrypoint status --text` prints in a pod matches a pattern.
+func expectText(t *testing.T, in *release.Pod, pattern string) {
+	t.Helper()
+	want := regexp.MustCompile("(?m)" + pattern)
+	release.Eventually(t, release.Patience, pattern, func() error {
+		said, err := in.Exec("status", "--text")
+		if said = fmt.Sprint(said, err); !want.MatchString(said) {
+			return errors.New(said)
+		}
+		t.Log(said)
+		return nil
+	})
+}
+
+// expectClients connects to a replica's write endpoint and to the master's server. Each pod lists its clients, and none of the
+// release's own connections.
+func expectClients(t *testing.T, r *release.Release) {
+	t.Helper()
+	master := r.Leader()
+	replica := r.Others(master)[0]
+	for name, address := range map[string]string{"worker": replica.Endpoint(), "direct": master.Address()} {
+		conn, err := r.Connect(t.Context(), address)
+		require.NoError(t, err)
+		defer conn.Close()
+		_, err = conn.Do(t.Context(), "CLIENT", "SETNAME", name)
+		require.NoError(t, err)
+		require.NoError(t, conn.Send(t.Context(), "BLPOP", "jobs", "0"))
+	}
+	for p, row := range map[*release.Pod]string{replica: `endpoint +10\.\S+ +default +worker`, master: `server +10\.\S+ +default +direct`} {
+		want := regexp.MustCompile(`^POD .*\n` + p.Name + ` +` + row + ` +\S+s +\d*[1-9]s +1 +blocked\n$`)
+		release.Eventually(t, release.Patience, want.String(), func() error {
+			said, err := p.Exec("clients", "--each")
+			if err == nil && !want.MatchString(said) {
+				err = errors.New(said)
+			}
+			return err
+		})
+	}
+}
+
 // expectChange waits until the history has a change of the master.
 func expectChange(t *testing.T, r *release.Release, kind string, from *release.Pod, reason string) {
 	t.Helper()
@@ -94,7 +134,9 @@ func TestStatusOfOtherReleases(t *testing.T) {
 	t.Parallel()
 	few := []release.Options{{Standalone: true}, {Replicas: 1}}
 	for _, options := range release.Few(few, append(few, release.Options{Replicas: 1, Shards: 3, Password: password})) {
-		expectProblems(t, release.Run(t, options))
+		r := release.Run(t, options)
+		expectProblems(t, r)
+		expectText(t, r.Master, fmt.Sprintf(`^POD .*\n(hv-\S+ +(master|replica) .*\n){%d}\n`, len(r.Pods())))
 	}
 }
 

@@ -103,6 +103,9 @@ Sentinels are told of each other by the same names as clients, and stay inside.
 {{- $fullname := include "valkey.fullname" $root -}}
 ROLE: {{ eq .role "cluster" | ternary "shard" .role }}
 CLUSTER_ID: {{ printf "%s/%s" (include "valkey.namespace" $root) $fullname | quote }}
+{{- if ne .role "backup" }}
+RELEASE: {{ $root.Release.Name | quote }}
+{{- end }}
 {{- if or (ne $root.Values.architecture "standalone") (eq .role "backup") }}
 {{- $first := eq .role "cluster" | ternary (dict "role" "cluster" "shard" .shard) (dict "role" "master") }}
 MASTER: {{ include "valkey.podDomainName" (merge (dict "root" $root "ordinal" 0) $first) | quote }}

@@ -222,6 +222,17 @@ func (s *Session) LogIn(password string) { s.authenticated([]string{password}) }
 // Auth is the last login, in the form of DefaultLogin for the default user; "" if there was none.
 func (s *Session) Auth() string { return string(s.accepted[noteAuth]) }
 
+// Names returns the user of the last login, and the name that the client has given itself. Either may be "".
+func (s *Session) Names() (user, name string) {
+	if args := split(s.accepted[noteAuth]); len(args) == 3 {
+		user = args[1]
+	}
+	if args := split(s.accepted[noteName]); len(args) == 3 {
+		name = args[2]
+	}
+	return user, name
+}
+
 // DefaultLogin is the command that logs in as the default user.
 func DefaultLogin(password string) string { return string(UserLogin("default", password)) }
 

@@ -26,6 +26,12 @@ func Run(ctx context.Context, args, environ []string, stdout, stderr io.Writer) 
 		err = verify(ctx, rest, stdout)
 	case "promote":
 		err = promote(ctx, rest, environ, stdout)
+	case "switchover":
+		err = runSwitchover(ctx, rest, environ, stdout)
+	case "status":
+		err = printStatus(ctx, rest, environ, stdout)
+	case "clients":
+		err = listClients(ctx, rest, environ, stdout)
 	case "check-shards":
 		err = checkShards(ctx, rest, environ, stdout)
 	case "repair":

@@ -22,6 +22,8 @@ func TestUsage(t *testing.T) {
 	for name, args := range map[string][]string{
 		"nothing": {}, "unknown": {"run"}, "verify without an endpoint": {"verify"}, "verify with an unknown flag": {"verify", "--wirte", "x"},
 		"promote by two ways": {"promote", "--no-fence", "--source-is-gone"}, "promote in no time": {"promote", "--timeout", "0s"}, "promote of what": {"promote", "x"},
+		"switchover to two pods": {"switchover", "a", "b"}, "switchover in no time": {"switchover", "--timeout", "0s"},
+		"clients of what": {"clients", "x"}, "status of what": {"status", "--text", "x"},
 		"restore of what": {"restore", "x"},
 	} {
 		t.Run(name, func(t *testing.T) {

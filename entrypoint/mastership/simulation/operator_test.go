@@ -21,6 +21,7 @@ var operations = []*plan{
 		return s
 	}},
 	{name: "shards", stream: 107, share: 2, draw: newShards},
+	{name: "switchovers", stream: 108, share: 3, draw: newSwitchovers},
 }
 
 // operator is what an operator has done to the release.

@@ -360,7 +360,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"254b5af1","volumeClaimTemplates":"12ae32cb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"bf247fca","volumeClaimTemplates":"12ae32cb"}'
 spec:
   serviceName: "rel-valkey-master-headless"
   replicas: 1
@@ -494,6 +494,7 @@ spec:
             - {name: ENTRYPOINT_PERSISTENCE, value: "none"}
             - {name: ENTRYPOINT_PREVIOUS_SERVICES, value: "rel-valkey-cluster-headless.space.svc.cluster.local"}
             - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":6380"}
+            - {name: ENTRYPOINT_RELEASE, value: "rel"}
             - {name: ENTRYPOINT_ROLE, value: "master"}
           ports:
             - {name: valkey, containerPort: 6379, protocol: TCP}
@@ -566,7 +567,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"f2ff7267","volumeClaimTemplates":"12ae32cb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"1857aa47","volumeClaimTemplates":"12ae32cb"}'
 spec:
   serviceName: "rel-valkey-replica-headless"
   replicas: 0
@@ -700,6 +701,7 @@ spec:
             - {name: ENTRYPOINT_PERSISTENCE, value: "none"}
             - {name: ENTRYPOINT_PREVIOUS_SERVICES, value: "rel-valkey-cluster-headless.space.svc.cluster.local"}
             - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":6380"}
+            - {name: ENTRYPOINT_RELEASE, value: "rel"}
             - {name: ENTRYPOINT_ROLE, value: "replica"}
           ports:
             - {name: valkey, containerPort: 6379, protocol: TCP}

@@ -422,7 +422,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"c1e868db","serviceName":"22ba8f57","template":"ca07e428","volumeClaimTemplates":"ec5f584d"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"c1e868db","serviceName":"22ba8f57","template":"3f2f6aab","volumeClaimTemplates":"ec5f584d"}'
 spec:
   serviceName: "rel-valkey-cluster-headless"
   replicas: 3
@@ -559,6 +559,7 @@ spec:
             - {name: ENTRYPOINT_PERSISTENCE, value: "aof"}
             - {name: ENTRYPOINT_PREVIOUS_SERVICES, value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"}
             - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":6380"}
+            - {name: ENTRYPOINT_RELEASE, value: "rel"}
             - {name: ENTRYPOINT_REPLICA_VOLUMES, value: "true"}
             - {name: ENTRYPOINT_ROLE, value: "shard"}
             - {name: ENTRYPOINT_TLS_CA_FILE, value: "/run/secrets/tls/ca.crt"}
@@ -667,7 +668,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"f2640453","serviceName":"22ba8f57","template":"1262576d","volumeClaimTemplates":"ac8adfe4"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"f2640453","serviceName":"22ba8f57","template":"7757877e","volumeClaimTemplates":"ac8adfe4"}'
 spec:
   serviceName: "rel-valkey-cluster-headless"
   replicas: 3
@@ -804,6 +805,7 @@ spec:
             - {name: ENTRYPOINT_PERSISTENCE, value: "aof"}
             - {name: ENTRYPOINT_PREVIOUS_SERVICES, value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"}
             - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":6380"}
+            - {name: ENTRYPOINT_RELEASE, value: "rel"}
             - {name: ENTRYPOINT_REPLICA_VOLUMES, value: "true"}
             - {name: ENTRYPOINT_ROLE, value: "shard"}
             - {name: ENTRYPOINT_TLS_CA_FILE, value: "/run/secrets/tls/ca.crt"}
@@ -912,7 +914,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"90ddbb3f","serviceName":"22ba8f57","template":"3927e4e2","volumeClaimTemplates":"eb0dfa6e"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"90ddbb3f","serviceName":"22ba8f57","template":"0ddc20f1","volumeClaimTemplates":"eb0dfa6e"}'
 spec:
   serviceName: "rel-valkey-cluster-headless"
   replicas: 3
@@ -1049,6 +1051,7 @@ spec:
             - {name: ENTRYPOINT_PERSISTENCE, value: "aof"}
             - {name: ENTRYPOINT_PREVIOUS_SERVICES, value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"}
             - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":6380"}
+            - {name: ENTRYPOINT_RELEASE, value: "rel"}
             - {name: ENTRYPOINT_REPLICA_VOLUMES, value: "true"}
             - {name: ENTRYPOINT_ROLE, value: "shard"}
             - {name: ENTRYPOINT_TLS_CA_FILE, value: "/run/secrets/tls/ca.crt"}

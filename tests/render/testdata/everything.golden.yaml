@@ -490,7 +490,7 @@ metadata:
     "true": "true"
   annotations:
     cost-center: "1000000"
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"5e533f1d","serviceName":"5f3425e4","template":"4d4025d0","volumeClaimTemplates":"2f6170b8"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"5e533f1d","serviceName":"5f3425e4","template":"a578bcb6","volumeClaimTemplates":"2f6170b8"}'
     statefulset: "1"
 spec:
   serviceName: "kv-everything-master-headless"
@@ -645,6 +645,7 @@ spec:
             - {name: ENTRYPOINT_PERSISTENCE, value: "aof"}
             - {name: ENTRYPOINT_PREVIOUS_SERVICES, value: "kv-everything-cluster-headless.other.svc.cluster.example.org"}
             - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":6380"}
+            - {name: ENTRYPOINT_RELEASE, value: "rel"}
             - {name: ENTRYPOINT_ROLE, value: "master"}
             - {name: ENTRYPOINT_USERS_FILES, value: "/run/secrets/users/values/users.acl"}
             - name: NUMBER
@@ -776,7 +777,7 @@ metadata:
     "true": "true"
   annotations:
     cost-center: "1000000"
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a422bdd3","serviceName":"b6e9b353","template":"581b8632","volumeClaimTemplates":"12ae32cb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a422bdd3","serviceName":"b6e9b353","template":"16309dc6","volumeClaimTemplates":"12ae32cb"}'
     statefulset: "1"
 spec:
   serviceName: "kv-everything-replica-headless"
@@ -932,6 +933,7 @@ spec:
             - {name: ENTRYPOINT_PERSISTENCE, value: "rdb"}
             - {name: ENTRYPOINT_PREVIOUS_SERVICES, value: "kv-everything-cluster-headless.other.svc.cluster.example.org"}
             - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":6380"}
+            - {name: ENTRYPOINT_RELEASE, value: "rel"}
             - {name: ENTRYPOINT_ROLE, value: "replica"}
             - {name: ENTRYPOINT_USERS_FILES, value: "/run/secrets/users/values/users.acl"}
             - name: NUMBER

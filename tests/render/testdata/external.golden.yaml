@@ -416,7 +416,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"eaff9462","volumeClaimTemplates":"8a127dfb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"badd1cab","volumeClaimTemplates":"8a127dfb"}'
 spec:
   serviceName: "rel-valkey-master-headless"
   replicas: 1
@@ -553,6 +553,7 @@ spec:
             - {name: ENTRYPOINT_PERSISTENCE, value: "aof"}
             - {name: ENTRYPOINT_PREVIOUS_SERVICES, value: "rel-valkey-cluster-headless.space.svc.cluster.local"}
             - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":6380"}
+            - {name: ENTRYPOINT_RELEASE, value: "rel"}
             - {name: ENTRYPOINT_ROLE, value: "master"}
             - {name: ENTRYPOINT_USERS_FILES, value: "/run/secrets/users/values/users.acl"}
           ports:
@@ -654,7 +655,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"a5c878fa","volumeClaimTemplates":"12ae32cb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"70337a40","volumeClaimTemplates":"12ae32cb"}'
 spec:
   serviceName: "rel-valkey-replica-headless"
   replicas: 2
@@ -786,6 +787,7 @@ spec:
             - {name: ENTRYPOINT_PERSISTENCE, value: "none"}
             - {name: ENTRYPOINT_PREVIOUS_SERVICES, value: "rel-valkey-cluster-headless.space.svc.cluster.local"}
             - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":6380"}
+            - {name: ENTRYPOINT_RELEASE, value: "rel"}
             - {name: ENTRYPOINT_ROLE, value: "replica"}
             - {name: ENTRYPOINT_USERS_FILES, value: "/run/secrets/users/values/users.acl"}
           ports:

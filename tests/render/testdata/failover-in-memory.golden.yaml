@@ -409,7 +409,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"e60763c7","volumeClaimTemplates":"12ae32cb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"23ef3c6f","volumeClaimTemplates":"12ae32cb"}'
 spec:
   serviceName: "rel-valkey-master-headless"
   replicas: 1
@@ -544,6 +544,7 @@ spec:
             - {name: ENTRYPOINT_PERSISTENCE, value: "none"}
             - {name: ENTRYPOINT_PREVIOUS_SERVICES, value: "rel-valkey-cluster-headless.space.svc.cluster.local"}
             - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":7380"}
+            - {name: ENTRYPOINT_RELEASE, value: "rel"}
             - {name: ENTRYPOINT_ROLE, value: "master"}
             - {name: ENTRYPOINT_USERS_FILES, value: "/run/secrets/users/values/users.acl"}
           ports:
@@ -628,7 +629,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"ae503d6e","volumeClaimTemplates":"12ae32cb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"605561ab","volumeClaimTemplates":"12ae32cb"}'
 spec:
   serviceName: "rel-valkey-replica-headless"
   replicas: 2
@@ -763,6 +764,7 @@ spec:
             - {name: ENTRYPOINT_PERSISTENCE, value: "none"}
             - {name: ENTRYPOINT_PREVIOUS_SERVICES, value: "rel-valkey-cluster-headless.space.svc.cluster.local"}
             - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":7380"}
+            - {name: ENTRYPOINT_RELEASE, value: "rel"}
             - {name: ENTRYPOINT_ROLE, value: "replica"}
             - {name: ENTRYPOINT_USERS_FILES, value: "/run/secrets/users/values/users.acl"}
           ports:

@@ -361,7 +361,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"7c687940","volumeClaimTemplates":"8a127dfb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"61d8f14a","volumeClaimTemplates":"8a127dfb"}'
 spec:
   serviceName: "rel-valkey-master-headless"
   replicas: 1
@@ -501,6 +501,7 @@ spec:
             - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":6380"}
             - {name: ENTRYPOINT_PROXY_HOLD_TIMEOUT, value: "1m30s"}
             - {name: ENTRYPOINT_PROXY_MAX_CONNECTIONS, value: "50000"}
+            - {name: ENTRYPOINT_RELEASE, value: "rel"}
             - {name: ENTRYPOINT_ROLE, value: "master"}
             - {name: ENTRYPOINT_USERS_FILES, value: "/run/secrets/users/values/users.acl"}
           ports:
@@ -597,7 +598,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"4e7b6879","volumeClaimTemplates":"12ae32cb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"6a1c032c","volumeClaimTemplates":"12ae32cb"}'
 spec:
   serviceName: "rel-valkey-replica-headless"
   replicas: 2
@@ -753,6 +754,7 @@ spec:
             - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":6380"}
             - {name: ENTRYPOINT_PROXY_HOLD_TIMEOUT, value: "1m30s"}
             - {name: ENTRYPOINT_PROXY_MAX_CONNECTIONS, value: "50000"}
+            - {name: ENTRYPOINT_RELEASE, value: "rel"}
             - {name: ENTRYPOINT_ROLE, value: "replica"}
             - {name: ENTRYPOINT_USERS_FILES, value: "/run/secrets/users/values/users.acl"}
           ports:

@@ -528,7 +528,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"c63b09bf","volumeClaimTemplates":"ef1c3098"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"36c86461","volumeClaimTemplates":"ef1c3098"}'
 spec:
   serviceName: "rel-valkey-master-headless"
   replicas: 3
@@ -666,6 +666,7 @@ spec:
             - {name: ENTRYPOINT_PERSISTENCE, value: "aof"}
             - {name: ENTRYPOINT_PREVIOUS_SERVICES, value: "rel-valkey-cluster-headless.space.svc.cluster.local"}
             - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":6380"}
+            - {name: ENTRYPOINT_RELEASE, value: "rel"}
             - {name: ENTRYPOINT_REPLICA_VOLUMES, value: "true"}
             - {name: ENTRYPOINT_ROLE, value: "master"}
             - {name: ENTRYPOINT_SENTINELS_FILE, value: "/etc/valkey/topology/sentinels"}
@@ -768,7 +769,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"34970a03","volumeClaimTemplates":"12ae32cb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"1a3ca201","volumeClaimTemplates":"12ae32cb"}'
 spec:
   serviceName: "rel-valkey-replica-headless"
   replicas: 1
@@ -906,6 +907,7 @@ spec:
             - {name: ENTRYPOINT_PREVIOUS_SERVICES, value: "rel-valkey-cluster-headless.space.svc.cluster.local"}
             - {name: ENTRYPOINT_PRIORITY, value: "0"}
             - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":6380"}
+            - {name: ENTRYPOINT_RELEASE, value: "rel"}
             - {name: ENTRYPOINT_REPLICA_VOLUMES, value: "true"}
             - {name: ENTRYPOINT_ROLE, value: "replica"}
             - {name: ENTRYPOINT_SENTINELS_FILE, value: "/etc/valkey/topology/sentinels"}
@@ -996,7 +998,7 @@ metadata:
     helm.sh/chart: valkey-0.1.0
     watches: "1"
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"c8294718","serviceName":"4f0c20de","template":"d330c738","volumeClaimTemplates":"0097f26b"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"c8294718","serviceName":"4f0c20de","template":"e4e2773b","volumeClaimTemplates":"0097f26b"}'
 spec:
   serviceName: "rel-valkey-sentinel-headless"
   replicas: 5
@@ -1106,6 +1108,7 @@ spec:
             - {name: ENTRYPOINT_PASSWORD_FILE, value: "/run/secrets/valkey/password"}
             - {name: ENTRYPOINT_PEERS_FILE, value: "/etc/valkey/topology/peers"}
             - {name: ENTRYPOINT_PEER_SERVICES, value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_RELEASE, value: "rel"}
             - {name: ENTRYPOINT_ROLE, value: "sentinel"}
             - {name: ENTRYPOINT_SENTINELS_FILE, value: "/etc/valkey/topology/sentinels"}
             - {name: ENTRYPOINT_SENTINEL_DOWN_AFTER, value: "3000ms"}

@@ -443,7 +443,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"873fb87c","volumeClaimTemplates":"8a127dfb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"0950049c","volumeClaimTemplates":"8a127dfb"}'
 spec:
   serviceName: "rel-valkey-master-headless"
   replicas: 1
@@ -577,6 +577,7 @@ spec:
             - {name: ENTRYPOINT_PERSISTENCE, value: "aof"}
             - {name: ENTRYPOINT_PREVIOUS_SERVICES, value: "rel-valkey-cluster-headless.space.svc.cluster.local"}
             - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":6380"}
+            - {name: ENTRYPOINT_RELEASE, value: "rel"}
             - {name: ENTRYPOINT_ROLE, value: "master"}
             - {name: ENTRYPOINT_SENTINELS_FILE, value: "/etc/valkey/topology/sentinels"}
             - {name: ENTRYPOINT_USERS_FILES, value: "/run/secrets/users/values/users.acl"}
@@ -674,7 +675,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"4c8cde28","volumeClaimTemplates":"12ae32cb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"9c813cc1","serviceName":"194549f1","template":"b27f7959","volumeClaimTemplates":"12ae32cb"}'
 spec:
   serviceName: "rel-valkey-replica-headless"
   replicas: 2
@@ -807,6 +808,7 @@ spec:
             - {name: ENTRYPOINT_PERSISTENCE, value: "none"}
             - {name: ENTRYPOINT_PREVIOUS_SERVICES, value: "rel-valkey-cluster-headless.space.svc.cluster.local"}
             - {name: ENTRYPOINT_PROXY_ADDRESS, value: ":6380"}
+            - {name: ENTRYPOINT_RELEASE, value: "rel"}
             - {name: ENTRYPOINT_ROLE, value: "replica"}
             - {name: ENTRYPOINT_SENTINELS_FILE, value: "/etc/valkey/topology/sentinels"}
             - {name: ENTRYPOINT_USERS_FILES, value: "/run/secrets/users/values/users.acl"}
@@ -891,7 +893,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"c8294718","serviceName":"4f0c20de","template":"bb94d205","volumeClaimTemplates":"12ae32cb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"c8294718","serviceName":"4f0c20de","template":"59dbd657","volumeClaimTemplates":"12ae32cb"}'
 spec:
   serviceName: "rel-valkey-sentinel-headless"
   replicas: 3
@@ -1015,6 +1017,7 @@ spec:
             - {name: ENTRYPOINT_PASSWORD_FILE, value: "/run/secrets/valkey/password"}
             - {name: ENTRYPOINT_PEERS_FILE, value: "/etc/valkey/topology/peers"}
             - {name: ENTRYPOINT_PEER_SERVICES, value: "rel-valkey-master-headless.space.svc.cluster.local,rel-valkey-replica-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_RELEASE, value: "rel"}
             - {name: ENTRYPOINT_ROLE, value: "sentinel"}
             - {name: ENTRYPOINT_SENTINELS_FILE, value: "/etc/valkey/topology/sentinels"}
             - {name: ENTRYPOINT_USERS_FILES, value: "/run/secrets/users/values/users.acl"}

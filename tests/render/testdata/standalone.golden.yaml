@@ -282,7 +282,7 @@ metadata:
     helm-valkey.github.io/fullname: rel-valkey
     helm.sh/chart: valkey-0.1.0
   annotations:
-    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"ecc203c3","volumeClaimTemplates":"8a127dfb"}'
+    helm-valkey.github.io/rendered: '{"podManagementPolicy":"bb5593e7","selector":"a58139c1","serviceName":"cf601551","template":"9da2c96c","volumeClaimTemplates":"8a127dfb"}'
 spec:
   serviceName: "rel-valkey-master-headless"
   replicas: 1
@@ -408,6 +408,7 @@ spec:
             - {name: ENTRYPOINT_LOCATION_FILE, value: "/etc/valkey/location/rel-valkey-data-location"}
             - {name: ENTRYPOINT_PASSWORD_FILE, value: "/run/secrets/valkey/password"}
             - {name: ENTRYPOINT_PERSISTENCE, value: "rdb"}
+            - {name: ENTRYPOINT_RELEASE, value: "rel"}
             - {name: ENTRYPOINT_ROLE, value: "master"}
             - {name: ENTRYPOINT_USERS_FILES, value: "/run/secrets/users/values/users.acl"}
           ports:

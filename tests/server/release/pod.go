@@ -146,6 +146,7 @@ func (p *Pod) environ() []string {
 		"POD_NAME":        p.Name,
 		"POD_IP":          p.IP,
 		"CLUSTER_ID":      ClusterID,
+		"RELEASE":         fullname,
 		"KEY_FILE":        r.KeyFile(),
 		"ROLE":            p.Role,
 		"HOSTS_FILE":      filepath.Join(p.dir, "hosts"),
