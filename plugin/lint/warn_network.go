@@ -31,7 +31,7 @@ func unusedServiceFields(s *settings) {
 }
 
 func closedPorts(s *settings) {
-	if !s.has("networkPolicy.enabled") || s.has("networkPolicy.allowExternal") || !s.proxy {
+	if !s.has("networkPolicy.enabled") || s.has("networkPolicy.allowExternal") {
 		return
 	}
 	server := cmp.Or(s.number("containerPorts.valkey"), 6379)
@@ -50,6 +50,7 @@ func closedPorts(s *settings) {
 		switch {
 		case plain > 0 && !reads && opens(ports, "valkey", plain):
 			s.says(path, "they have port %v, which is closed with TLS, and not %v", plain, server)
+		case !s.proxy:
 		case asks && !reads:
 			s.says(path, "they have port %v, where Sentinels tell which pod is master, and not %v, at which that pod is reached", sentinel, server)
 		case reads && !writes && !asks:

@@ -79,7 +79,7 @@ func (old oldRelease) leftovers(o options) (found []misfit) {
 		found = append(found, old.files(o, place, key)...)
 	}
 	slices.SortStableFunc(found, func(a, b misfit) int { return strings.Compare(a.path, b.path) })
-	return append(found, writePort(o)...)
+	return append(found, old.policyPorts(o)...)
 }
 
 // oldVariable matches the environment variables that the other charts give their scripts.
@@ -174,21 +174,27 @@ func (old oldRelease) files(o options, place, path string) []misfit {
 	return []misfit{f}
 }
 
-// writePort opens the write endpoint to the clients that a rule of the NetworkPolicy let through to the old server.
-func writePort(o options) []misfit {
+// policyPorts opens the ports of the new pods to the clients that a rule of the NetworkPolicy let through to the old ones.
+func (old oldRelease) policyPorts(o options) []misfit {
 	const path = "networkPolicy.extraIngress"
-	server, proxy := o.count("containerPorts.valkey", 6379), o.count("containerPorts.proxy", 6380)
+	server, sentinel, proxy := o.count("containerPorts.valkey", 6379), o.count("containerPorts.sentinel", 26379), o.count("containerPorts.proxy", 6380)
+	// In some charts, the pods have the port of their Service.
+	servers := []string{"redis", "valkey", "tcp", fmt.Sprint(server), fmt.Sprint(old.port("master", server)), fmt.Sprint(o.count("master.service.ports.valkey", server))}
+	sentinels := []string{"redis-sentinel", "valkey-sentinel", fmt.Sprint(sentinel), fmt.Sprint(old.port("sentinel", sentinel))}
+	if o.on("tls.enabled", false) {
+		server, sentinel = o.count("containerPorts.valkeyTls", 6390), o.count("containerPorts.sentinelTls", 26390)
+	}
 	rules, _ := cloned(o.at(path)).([]any)
 	changed := false
 	for _, rule := range mappings(rules) {
 		ports := options(rule).items("ports")
 		opened := false
 		for _, p := range ports {
-			switch values.Text(p["port"]) {
-			case fmt.Sprint(server), "redis", "valkey", "tcp":
+			switch port := values.Text(p["port"]); {
+			case slices.Contains(servers, port):
 				p["port"], opened = server, true
-			case "redis-sentinel", "valkey-sentinel":
-				p["port"], changed = o.count("containerPorts.sentinel", 26379), true
+			case slices.Contains(sentinels, port) && port != fmt.Sprint(sentinel):
+				p["port"], changed = sentinel, true
 			}
 		}
 		if opened {
@@ -198,5 +204,5 @@ func writePort(o options) []misfit {
 	if !changed {
 		return nil
 	}
-	return []misfit{{path: path, kind: Differs, value: rules, why: fmt.Sprintf("the ports have other names, and clients write through port %d of the pods", proxy)}}
+	return []misfit{{path: path, kind: Differs, value: rules, why: fmt.Sprintf("the new pods have other ports, and clients write through port %d", proxy)}}
 }

@@ -244,7 +244,7 @@ func oneLess(in input) result {
 	if n == 1 && in.hasSentinels() {
 		return result{value: 1, note: "1 pod before, 2 now: Sentinels need a replica that can take over"}
 	}
-	return result{value: n - 1, note: strings.TrimSpace(fmt.Sprintf("%d pods before = 1 master and %d replicas now %s", n, n-1, in.word)), also: sentinels(in, n)}
+	return result{value: n - 1, note: fmt.Sprintf("%d pods before = 1 master and %d replicas now", n, n-1), todo: in.word, also: sentinels(in, n)}
 }
 
 // nodes is a number that counts the master too once there are Sentinels.

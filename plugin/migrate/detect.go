@@ -158,6 +158,9 @@ func Dependency(data []byte) string {
 		if own := whole.Charts[0].root.child(key); own != nil && whole.There.IsGood() && own.fit(values, 2).Unknown <= g.There.Unknown {
 			continue // some charts have such a key themselves
 		}
+		if whole.There.marks > g.There.marks && whole.There.core > max(g.There.score(), g.Here.score()) {
+			continue // a stray key in values for the chart itself
+		}
 		for _, f := range []Fit{g.There, g.Here} {
 			if score := 1 + f.score(); score > most {
 				best, most = key, score

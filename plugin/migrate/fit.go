@@ -63,8 +63,30 @@ func misfits(o options) []misfit {
 	return found
 }
 
+// misplaced are the fields that belong into the other security context. Helm 3 drops them with a warning, and
+// kubectl refuses them, even if they are null.
+var misplaced = []string{
+	"containerSecurityContext.{fsGroup,fsGroupChangePolicy,supplementalGroups,sysctls}",
+	"podSecurityContext.{allowPrivilegeEscalation,capabilities,privileged,readOnlyRootFilesystem}",
+}
+
+func (m *migration) leaveOutMisplaced() {
+	for _, place := range places {
+		for _, pattern := range misplaced {
+			for _, path := range spread(place + pattern) {
+				if lookUp(m.root, split(path)).key != nil {
+					m.correct(split(path), misfit{path: path, kind: Differs, why: "left out, because Kubernetes has no such field here"})
+				}
+			}
+		}
+	}
+}
+
 // fit corrects the results of all layers, so that together they run beside the old release.
 func fit(old oldRelease, layers []*migration) {
+	for _, m := range layers {
+		m.leaveOutMisplaced()
+	}
 	all := merged(layers)
 	for _, f := range slices.Concat(misfits(all), exclusive(all), old.leftovers(all)) {
 		path := split(f.path)

@@ -23,6 +23,15 @@ type makes struct {
 	ClientLabel bool      `yaml:"clientLabel"` // its NetworkPolicy admits pods with the label <release>-<name>-client
 	// SentinelLogin are the conditions under which its Sentinels don't ask for the servers' password.
 	SentinelLogin []string `yaml:"sentinelLogin"`
+	TLSPorts      tlsPorts `yaml:"tlsPorts"`
+}
+
+// tlsPorts are for a chart that has other ports with TLS.
+type tlsPorts struct {
+	Server   string `yaml:"server"`   // the key of the servers' port
+	Default  int    `yaml:"default"`  // of that key
+	Sentinel string `yaml:"sentinel"` // the key of the Sentinels' port
+	Services bool   `yaml:"services"` // the Services have the servers' port, too
 }
 
 // service is a Service of the old chart.
@@ -111,6 +120,27 @@ func (old oldRelease) services() []service {
 	return all
 }
 
+// port returns the TLS port of the old servers or their Sentinels if there is one, and otherwise the plain one.
+func (old oldRelease) port(role string, plain int) int {
+	key, standard := old.TLSPorts.Server, old.TLSPorts.Default
+	if role == "sentinel" {
+		key, standard = old.TLSPorts.Sentinel, 0
+	}
+	if !old.tls || key == "" {
+		return plain
+	}
+	return cmp.Or(old.given.count(key, standard), plain)
+}
+
+// servicePort returns the port of the old Service for a role of servers, and that of the new one.
+func (old oldRelease) servicePort(now options, role string) (before, after int) {
+	after = now.count(role+".service.ports.valkey", 6379)
+	if old.TLSPorts.Services {
+		return old.port(role, after), after
+	}
+	return after, after
+}
+
 // suffixes returns those of the Services that lead to a role.
 func suffixes(all []service, to string) (found []string) {
 	for _, s := range all {
@@ -156,9 +186,10 @@ func (old oldRelease) copyStep(now options) string {
 		return fmt.Sprintf("Copy the data from %s (%d shards) with externalMaster: %s#clusters", old.fullname, now.count("cluster.shards", 3), guide)
 	}
 	host, chapter := fmt.Sprintf("%s%s-N.%[1]s%[3]s (the master's pod)", old.fullname, old.Pod, old.Headless), "#move-the-data"
-	port := now.count("containerPorts.valkey", 6379)
+	port := old.port("master", now.count("containerPorts.valkey", 6379))
 	if masters := suffixes(old.services(), "master"); len(masters) > 0 {
-		host, port = old.fullname+masters[0], now.count("master.service.ports.valkey", 6379)
+		host = old.fullname + masters[0]
+		port, _ = old.servicePort(now, "master")
 	}
 	if port != 6379 {
 		host += fmt.Sprintf(", port %d,", port)
@@ -172,16 +203,21 @@ func (old oldRelease) copyStep(now options) string {
 func (old oldRelease) clientsStep(now options) string {
 	var moves []string
 	for _, s := range old.services() {
-		role, before, port := s.To, "", ""
-		switch s.To {
-		case "any": // its clients may write
+		role := s.To
+		if role == "any" { // its clients may write
 			role = "master"
-		case "sentinel":
-			number := now.count("sentinel.service.ports.sentinel", 26379)
-			// In the charts that have sentinel.port, it is also the port of the Service.
-			before, port = fmt.Sprintf(":%d", old.given.count("sentinel.port", number)), fmt.Sprintf(":%d", number)
 		}
-		moves = append(moves, fmt.Sprintf("from %s%s%s to %s-%s%s", old.fullname, s.Suffix, before, newName, role, port))
+		from, to := old.fullname+s.Suffix, newName+"-"+role
+		before, after := old.servicePort(now, role)
+		if role == "sentinel" {
+			after = now.count("sentinel.service.ports.sentinel", 26379)
+			// In the charts that have sentinel.port, it is also the port of the Service.
+			before = old.port(role, old.given.count("sentinel.port", after))
+		}
+		if role == "sentinel" || before != after {
+			from, to = fmt.Sprintf("%s:%d", from, before), fmt.Sprintf("%s:%d", to, after)
+		}
+		moves = append(moves, "from "+from+" to "+to)
 	}
 	return "Move clients " + strings.Join(moves, ", ") + "."
 }

@@ -141,15 +141,16 @@ func TestGuessChart(t *testing.T) {
 // The values of an umbrella chart are under the name of the dependency.
 func TestDependency(t *testing.T) {
 	for text, want := range map[string]string{
-		"redis:\n  architecture: standalone\npostgresql:\n  auth: {database: x}\n":                                  "redis",
-		"valkey:\n  persistenceMode: aof\n":                                                                         "valkey",
-		"cache-redis:\n  master: {persistence: {size: 1Gi}}\nweb: {port: 1}\n":                                      "cache-redis",
-		"architecture: standalone\n":                                                                                "",
-		"redis: {config: {maxmemory: 1gb}}\nhardAntiAffinity: true\n":                                               "",
-		"redis: {host: x, port: 6379}\nweb: {port: 1}\n":                                                            "",
-		"valkey: {replica: {replicaCount: 2}}\nnetworkPolicy: {a: 1, b: 2, c: 3}\n":                                 "valkey",
-		"redis-ha: {enabled: true}\nserver: {replicas: 2}\n":                                                        "redis-ha",
-		"redis: {image: {tag: x}}\nredis-ha: {replicas: 3, persistentVolume: {size: 1Gi}}\nserver: {replicas: 2}\n": "redis-ha",
+		"redis:\n  architecture: standalone\npostgresql:\n  auth: {database: x}\n":                                            "redis",
+		"valkey:\n  persistenceMode: aof\n":                                                                                   "valkey",
+		"cache-redis:\n  master: {persistence: {size: 1Gi}}\nweb: {port: 1}\n":                                                "cache-redis",
+		"redis: {enabled: true}\narchitecture: standalone\nauth: {enabled: false}\nmaster: {persistence: {enabled: false}}\n": "",
+		"architecture: standalone\n":                                                                                          "",
+		"redis: {config: {maxmemory: 1gb}}\nhardAntiAffinity: true\n":                                                         "",
+		"redis: {host: x, port: 6379}\nweb: {port: 1}\n":                                                                      "",
+		"valkey: {replica: {replicaCount: 2}}\nnetworkPolicy: {a: 1, b: 2, c: 3}\n":                                           "valkey",
+		"redis-ha: {enabled: true}\nserver: {replicas: 2}\n":                                                                  "redis-ha",
+		"redis: {image: {tag: x}}\nredis-ha: {replicas: 3, persistentVolume: {size: 1Gi}}\nserver: {replicas: 2}\n":           "redis-ha",
 	} {
 		require.Equal(t, want, Dependency([]byte(text)), text)
 	}

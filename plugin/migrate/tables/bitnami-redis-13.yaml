@@ -58,7 +58,7 @@ moved:
   cluster.enabled: {to: [architecture], words: {true: replication, false: standalone}}
   cluster.slaveCount:
     to: [replica.replicaCount]
-    as: nodes (from release 11 on)
+    as: nodes add 1 if your chart is older than version 11, where the master had a pod of its own
   usePassword: auth.enabled
   password: {to: [auth.password], yields: [global.redis.password, existingSecret]}
   existingSecret: {to: [auth.existingSecret], as: not-empty}

@@ -18,6 +18,7 @@ makes:
   volume: data
   folders: [/usr/local/etc/redis, /scripts]
   sentinelLogin: [auth.sentinel=false]
+  tlsPorts: {server: tls.port, default: 6380}
 labels:
   app.kubernetes.io/name: [redis]
   app.kubernetes.io/instance: ["*"]

@@ -16,6 +16,7 @@ makes:
   passwordKey: password
   volume: data
   folders: [/etc/valkey, /scripts]
+  tlsPorts: {server: tls.port, default: 6380, services: true}
 labels:
   app.kubernetes.io/name: [valkey]
   app.kubernetes.io/instance: ["*"]

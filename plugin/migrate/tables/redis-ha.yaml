@@ -13,6 +13,7 @@ makes:
   volume: data
   folders: [/readonly-config, /health, /data/conf]
   sentinelLogin: [auth]
+  tlsPorts: {server: redis.tlsPort, sentinel: sentinel.tlsPort}
 labels:
   app: [redis-ha]
   release: ["*"]
