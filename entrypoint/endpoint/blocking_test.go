@@ -97,3 +97,25 @@ func TestCommandAfterABlockedOneExpired(t *testing.T) {
 	require.NoError(t, e.Point(s.target()))
 	require.Contains(t, text(u.do("BLMPOP")), "wrong number of arguments")
 }
+
+// The time that a command was blocked at a master does not count as waiting for one.
+func TestBlockedThroughTwoHandovers(t *testing.T) {
+	if testing.Short() {
+		t.Skip("waits for HoldTimeout")
+	}
+	t.Parallel()
+	const hold = 5 * time.Second
+	a, b := start(t), start(t)
+	b.follow(a)
+	e := front(t, a, endpoint.Options{HoldTimeout: hold})
+	u := e.dial()
+	u.says("0", "LLEN", "l")
+	e.passes(func() { u.send("BLPOP", "l", "0") })
+	hand(t, a, b)
+	require.NoError(t, e.Point(b.target()))
+	time.Sleep(hold + time.Second)
+	hand(t, b, a)
+	require.NoError(t, e.Point(a.target()))
+	a.do("RPUSH", "l", "job")
+	require.Equal(t, "l job", text(u.read()))
+}

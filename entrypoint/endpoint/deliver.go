@@ -143,6 +143,9 @@ func (u *upstream) inspect(l *loop, data []byte) (d delivery, err error) {
 		d.instead = []byte(command.ReadOnly + u.backend.target.ReadOnly + "\r\n")
 	default:
 		l.refused(u, o)
+		if !o.traits.Scripted() && bytes.HasPrefix(data, []byte("-UNBLOCKED")) {
+			c.refusedAt = time.Time{} // this master had accepted the command
+		}
 		if d.refused = c.mayRetry(l); !d.refused && o.muted {
 			c.transaction.refusal, _, _ = strings.Cut(string(data[1:]), "\r\n")
 		}
