@@ -323,7 +323,8 @@ externalMaster:
   port: 6379
   # -- If that server is in a cluster: the number of its masters
   shards: 1
-  # -- User to log in as. It needs `PSYNC`, `REPLCONF`, `PING`, `INFO`, `CONFIG` and `CLIENT`. Empty: the default user
+  # -- User to log in as. It needs `PSYNC`, `REPLCONF`, `PING`, `INFO`, `CONFIG`, `CLIENT` and, in a cluster,
+  # `CLUSTER NODES`. Empty: the default user
   username: ""
   # -- Password of that server. Empty: none
   password: ""

@@ -68,7 +68,7 @@ func (a *Agent) cutOver(o migrate.Order) error {
 	if s.External.Address != "" {
 		c.Source = migrate.At(s, s.Shard)
 		if last := a.snapshot().Survey.State; last.Cluster {
-			c.Source.Last = last.Address
+			c.Source.Fallback = last.Address
 		}
 	}
 	began := time.Now()

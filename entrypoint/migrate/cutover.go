@@ -155,21 +155,20 @@ func (c *Cutover) takeOver(ctx context.Context, quiet time.Duration) error {
 func (c *Cutover) awaitSync(ctx context.Context) (SourceStatus, error) {
 	var last error
 	for {
-		state, err := c.Source.Status(ctx)
+		state, err := c.Source.FindMaster(ctx)
 		if err == nil {
 			err = c.checkSync(ctx, state)
 		}
 		if err == nil {
 			return state, nil
 		}
-		c.Source.reset()
 		var late net.Error
 		if last == nil || !errors.As(err, &late) || !late.Timeout() {
 			// A timeout is often caused by the deadline. The error before it says more.
 			last = err
 		}
 		if clock.Sleep(ctx, pollInterval) != nil {
-			return state, fmt.Errorf("not in sync with %s: %w", c.Source.Address(), last)
+			return state, fmt.Errorf("not in sync with %s: %w", c.Source.named, last)
 		}
 	}
 }
@@ -306,7 +305,7 @@ func (c *Cutover) checkGone(ctx context.Context) error {
 		return err
 	}
 	if c.Source != nil {
-		state, err := c.Source.Status(ctx)
+		state, err := c.Source.FindMaster(ctx)
 		lost := err == nil && !state.Loading && !state.HasData && i.HasData() && i["master_link_status"] != "up"
 		if (err == nil || isServerError(err)) && !lost {
 			return fmt.Errorf("%s is not gone: it answers; promote without --source-is-gone", c.Source.Address())

@@ -28,8 +28,8 @@ type Source struct {
 	connection
 	named string // the address in the values. In a cluster, any server may answer there
 	part  Part
-	// Last is where the master was last found in its cluster. It is asked if nobody answers at the named address.
-	Last string
+	// Fallback is the last known address of the master in its cluster. FindMaster tries it when the named address fails.
+	Fallback string
 }
 
 // At returns the external master that a shard follows. Without a password there is no login.
@@ -39,44 +39,59 @@ func At(s settings.Settings, shard string) *Source {
 	return &Source{connection: connection{options: options}, named: e.Address, part: Part{min(cluster.Number(shard), e.Shards-1), e.Shards}}
 }
 
-// reset closes the connection. The next Status finds the master again.
-func (s *Source) reset() {
-	s.Close()
-	s.options.Addr = s.named
-}
-
 // Address returns "host:port".
 func (s *Source) Address() string { return s.options.Addr }
 
 // SourceStatus is the state of the external master.
 type SourceStatus struct {
-	Address  string // "ip:port" at which it answered
-	Upstream string // its own master, if it is a replica
-	Replid   string
-	Offset   int64
-	Changes  string // changes with each write of a client
-	HasData  bool
-	Guarded  bool // it refuses writes while it has too few replicas
-	Loading  bool
-	Cluster  bool     // it is in cluster mode
-	Slots    slot.Set // that it serves; all without a cluster
-	CutOff   bool     // it does not reach most masters of its cluster, which may have replaced it
-	Layout   string   // why its slots can't be copied; "" if they can
-	Release  engine.Release
+	Address     string // "ip:port" at which it answered
+	Upstream    string // its own master, if it is a replica
+	Replid      string
+	Offset      int64
+	Changes     string // changes with each write of a client
+	HasData     bool
+	Guarded     bool // it refuses writes while it has too few replicas
+	Loading     bool
+	Cluster     bool     // it is in cluster mode
+	Slots       slot.Set // that it serves; all without a cluster
+	CutOff      bool     // it does not reach most masters of its cluster, which may have replaced it
+	Master      string   // "ip:port" of the shard's master, according to this server; "" without a cluster
+	SlotProblem string   // why its slots can't be copied; "" if they can
+	Release     engine.Release
 	Size
 }
 
-// Status reads the state of the server. In a cluster, it first connects to the master that the shard follows. All later
-// commands go there.
+// FindMaster connects to the master that the shard follows, and returns its state. All later commands go there.
+func (s *Source) FindMaster(ctx context.Context) (SourceStatus, error) {
+	s.moveTo(s.named)
+	state, err := s.Status(ctx)
+	next := state.Master // also if that master has answered: a Service leads to another server next time
+	if err != nil {
+		next = s.Fallback
+	}
+	if next != "" && next != s.named {
+		s.moveTo(next)
+		state, err = s.Status(ctx)
+	}
+	if state.Cluster && state.Slots.Len() > 0 {
+		s.Fallback = s.Address()
+	}
+	return state, err
+}
+
+func (s *Source) moveTo(address string) {
+	s.Close()
+	s.options.Addr = address
+}
+
+// Status reads the state of the server at Address.
 func (s *Source) Status(ctx context.Context) (SourceStatus, error) {
 	state, err := s.serverStatus(ctx)
 	switch {
-	case err != nil && s.mayRedirect(s.Last):
-		return s.statusAt(ctx, s.Last)
 	case err != nil:
 		return state, err
 	case !state.Cluster && s.part.Shards > 1:
-		state.Layout = s.part.mismatch("it is not in a cluster")
+		state.SlotProblem = s.part.mismatch("it is not in a cluster")
 		return state, nil
 	case !state.Cluster:
 		state.Slots = slot.All()
@@ -91,32 +106,21 @@ func (s *Source) Status(ctx context.Context) (SourceStatus, error) {
 		return SourceStatus{}, err
 	}
 	master, problem := s.part.masterIn(view)
-	address := net.JoinHostPort(master.IP, strconv.Itoa(master.Port))
+	if master.IP != "" {
+		state.Master = net.JoinHostPort(master.IP, strconv.Itoa(master.Port))
+	}
 	switch {
 	case problem != "":
-		state.Layout = problem
-	case master.IP != "" && s.mayRedirect(address):
-		return s.statusAt(ctx, address) // also if the master has answered: a Service leads to another server next time
+		state.SlotProblem = problem
 	case !master.Self:
-		state.Layout = "its slots have another master now, " + address
+		state.SlotProblem = "its slots have another master now, " + state.Master
 	default:
-		s.Last, state.Slots, state.CutOff = s.options.Addr, master.Slots, cutOff(view)
+		state.Slots, state.CutOff = master.Slots, cutOff(view)
 		if len(view.Migrating)+len(view.Importing) > 0 {
-			state.Layout = "slots are being moved in its cluster: finish that"
+			state.SlotProblem = "slots are being moved in its cluster: finish that"
 		}
 	}
 	return state, nil
-}
-
-// mayRedirect reports whether the connection is still for the named address, and this is another one.
-func (s *Source) mayRedirect(address string) bool {
-	return s.options.Addr == s.named && address != s.named && address != ""
-}
-
-func (s *Source) statusAt(ctx context.Context, address string) (SourceStatus, error) {
-	s.Close()
-	s.options.Addr = address
-	return s.Status(ctx)
 }
 
 func (s *Source) serverStatus(ctx context.Context) (SourceStatus, error) {
@@ -168,8 +172,8 @@ func (s SourceStatus) Problem(t Target) string {
 	switch {
 	case !t.Release.Reads(s.Release):
 		return fmt.Sprintf("it is %s, whose data %s can't read: take an image of that release, or a later one", s.Release, t.Release)
-	case s.Layout != "":
-		return s.Layout
+	case s.SlotProblem != "":
+		return s.SlotProblem
 	case s.Slots != t.Slots:
 		return "slots have moved in its cluster since the copy began: move them back, or " + installAgain
 	case s.Upstream != "":

@@ -28,11 +28,11 @@ func (s *Source) Watch(ctx context.Context, report func(Survey)) {
 	var last Survey
 	for ctx.Err() == nil {
 		last.At = clock.Now()
-		state, err := s.Status(ctx)
+		state, err := s.FindMaster(ctx)
 		if last.Err = err; err == nil {
 			last.State = state
 		}
-		s.reset()
+		s.Close()
 		var another *certs.NameError
 		last.Proven = last.Err == nil || last.Proven && !errors.As(last.Err, &another)
 		if last.Err == nil && last.State.HasData && !last.State.Loading {

@@ -256,7 +256,7 @@ func (p promotion) explain(ctx context.Context, f *follower) {
 	}
 	source := migrate.At(p.settings, f.shard)
 	defer source.Close()
-	state, err := source.Status(ctx)
+	state, err := source.FindMaster(ctx)
 	fenced := 0
 	if err == nil {
 		fenced, err = source.Fenced(ctx)
