@@ -323,7 +323,7 @@ externalMaster:
   port: 6379
   # -- If that server is in a cluster: the number of its masters
   shards: 1
-  # -- User to log in as. It needs `PSYNC`, `REPLCONF`, `PING`, `INFO`, `CONFIG`, `CLIENT` and, in a cluster,
+  # -- User to log in as. It needs `PSYNC`, `REPLCONF`, `PING`, `INFO`, `CONFIG`, `CLIENT`, `PUBSUB NUMSUB` and
   # `CLUSTER NODES`. Empty: the default user
   username: ""
   # -- Password of that server. Empty: none

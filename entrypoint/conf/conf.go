@@ -143,6 +143,10 @@ func owned(c *config, s settings.Settings, start Start) {
 	}
 }
 
+// ClosedPort is the port that a server of the release announces to an external master. The Sentinels of that master would
+// otherwise find the server, promote it in their failovers, and turn it back into a replica after its promotion.
+const ClosedPort = 1
+
 // AnnouncedPort returns the port that a replica names to its master. With 0, it names the one that fits its link.
 func AnnouncedPort(s settings.Settings) int {
 	if s.TLS.Certs != nil {

@@ -67,11 +67,10 @@ func (w *watcher) setMasterLogin(external, replicates bool) bool {
 	return true
 }
 
-// announcedPort returns the port that the server names to its master. An external master gets a closed one. Its Sentinels
-// would otherwise find the server, promote it in their failovers, and turn it back into a replica after its promotion.
+// announcedPort returns the port that the server names to its master.
 func (w *watcher) announcedPort(external bool) int {
 	if external {
-		return 1
+		return conf.ClosedPort
 	}
 	return conf.AnnouncedPort(w.settings)
 }

@@ -12,24 +12,62 @@ import (
 	"github.com/helm-valkey/helm-valkey/tests/server/release"
 )
 
+// followSentinelsMaster starts a release that follows an old master with a replica and a Sentinel.
+func followSentinelsMaster(t *testing.T) (r *release.Release, old, other, sentinel *release.Outside) {
+	start := func() *release.Outside {
+		o := release.RunOutside(t, engineNamed(t, "redis-7.0"), password, fmt.Sprintf("masterauth %q", password))
+		o.Do("CONFIG", "SET", "replica-announce-ip", o.Host())
+		return o
+	}
+	old, other = start(), start()
+	other.Do("REPLICAOF", old.Host(), release.Port)
+	old.Do("SET", "key", "old")
+	sentinel = old.Watch()
+	r = release.New(t, copyOptions(t, "valkey-9.1", "aof"))
+	r.Follow(old)
+	r.Start()
+	r.WaitFollowing(old)
+	return r, old, other, sentinel
+}
+
+// For some seconds after a failover, the replaced master still calls itself master. Clients already write to its successor.
+func TestExternalMasterWasJustReplaced(t *testing.T) {
+	if testing.Short() {
+		t.Skip("promote waits until its timeout")
+	}
+	t.Parallel()
+	r, old, other, sentinel := followSentinelsMaster(t)
+	sentinel.Do("SENTINEL", "DEBUG", "publish-period", "600000") // it demotes a master after four periods
+	release.Eventually(t, release.Patience, "a failover", func() error {
+		if sentinel.Do("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "old").Array[0].Str == old.Host() {
+			_, err := sentinel.Try("SENTINEL", "FAILOVER", "old")
+			return errors.Join(errors.New("the master is the same"), err)
+		}
+		return nil
+	})
+	other.Do("SET", "key", "other")
+	_, err := r.Master.Promote("--timeout", "15s")
+	require.ErrorContains(t, err, "may have replaced it")
+}
+
+// A master with Sentinels and without replicas has no successor.
+func TestExternalMasterIsAloneWithSentinels(t *testing.T) {
+	if testing.Short() {
+		t.Skip("promote waits for half a minute")
+	}
+	t.Parallel()
+	r, _, other, _ := followSentinelsMaster(t)
+	other.Kill()
+	said, err := r.Master.Promote()
+	require.NoError(t, err)
+	require.Contains(t, said, "has Sentinels, but no replica")
+}
+
 // The old server has Sentinels, which know the new release's password: it is the old one. They would promote
 // any replica of their master that they can reach, and turn it back into a replica after its promotion.
 func TestExternalWithSentinels(t *testing.T) {
 	t.Parallel()
-	engine := engineNamed(t, "redis-7.0")
-	start := func() *release.Outside {
-		o := release.RunOutside(t, engine, password, fmt.Sprintf("masterauth %q", password))
-		o.Do("CONFIG", "SET", "replica-announce-ip", o.Host())
-		return o
-	}
-	old, other := start(), start()
-	other.Do("REPLICAOF", old.Host(), release.Port)
-	old.Do("SET", "key", "old")
-	sentinel := old.Watch()
-	r := release.New(t, copyOptions(t, "valkey-9.1", "aof"))
-	r.Follow(old)
-	r.Start()
-	r.WaitFollowing(old)
+	r, old, other, sentinel := followSentinelsMaster(t)
 
 	// replicas returns one field of each replica that the Sentinel knows, by host.
 	replicas := func(field string) map[string]string {
@@ -67,7 +105,9 @@ func TestExternalWithSentinels(t *testing.T) {
 	other.Do("SET", "key", "other")
 	failOver(other, old)
 
-	// The guide's way to keep the Sentinels from failing over to a server without a fence.
+	// The Sentinels must not fail over to a server without a fence.
+	_, err = r.Master.Promote()
+	require.ErrorContains(t, err, "can fail over to "+other.Address())
 	other.Do("CONFIG", "SET", "replica-priority", "0")
 	release.Eventually(t, release.Patience, "a Sentinel that knows the priority", func() error {
 		if priority := replicas("slave-priority")[other.Host()]; priority != "0" {

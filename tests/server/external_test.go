@@ -424,7 +424,7 @@ func TestExternalProblems(t *testing.T) {
 	for _, engine := range []string{"redis-7.0", "valkey-9.1"} {
 		t.Run("a user with no more rights than the guide names, "+engine, func(t *testing.T) {
 			t.Parallel()
-			old := release.RunOutside(t, engineNamed(t, engine), "", "user copier on >copier -@all +psync +replconf +ping +info +config|get +config|set +client|pause +client|unpause")
+			old := release.RunOutside(t, engineNamed(t, engine), "", "user copier on >copier -@all +psync +replconf +ping +info +config|get +config|set +client|pause +client|unpause +pubsub|numsub")
 			old.Do("SET", "key", "old")
 			old.Password = "copier"
 			r := release.New(t, copyOptions(t, "valkey-9.1", "aof"))

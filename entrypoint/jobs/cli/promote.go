@@ -136,6 +136,13 @@ func (p promotion) cutOver(ctx context.Context, client *peer.Client, all []*foll
 	if len(pending) == 0 {
 		return nil
 	}
+	if order.Fence == migrate.FenceSource && len(pending) == 1 { // a cluster has no Sentinels
+		deadline := time.Now().Add(order.Timeout)
+		if err := p.checkSentinels(ctx, pending[0].shard, deadline); err != nil {
+			return notPromoted(all, " "+err.Error())
+		}
+		pending[0].order.Timeout = max(time.Until(deadline), time.Second)
+	}
 	missing := 0
 	if p.settings.Sharded() {
 		setDryRun(pending, true)
