@@ -294,6 +294,10 @@ backup:
   keep: 7
   # -- Fail if the Secret has no `BACKUP_PASSPHRASE`. If it has that key, backups are always encrypted
   encrypt: false
+  # -- Test each backup: the job loads it into a throw-away server. It then gets the `resources` of a server
+  verify: false
+  # -- Copy every write to the bucket, to restore any second of the last `hours`. Adds one pod. Not with shards
+  archive: {enabled: false, hours: 24, resources: {requests: {cpu: 50m, memory: 128Mi}}}
   s3:
     # -- Name of the bucket
     bucket: ""
@@ -312,7 +316,7 @@ backup:
   # -- Resources of the container that makes a backup
   resources: {requests: {cpu: 100m, memory: 64Mi}}
 restore:
-  # -- Backup to restore if no pod has data: `latest` or a name. From another release: `<namespace>/<fullname>/latest`
+  # -- Backup to restore if no pod has data: `latest`, a name or a time. From another release: `<namespace>/<fullname>/latest`
   from: ""
 # Copy the data of a server outside this release. The release accepts no writes until `helm valkey promote`. Remove
 # these values in the first upgrade after that: failover starts then. A release with its own data never copies.

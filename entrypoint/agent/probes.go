@@ -116,7 +116,7 @@ func (a *Agent) Metrics() metrics.Pod {
 	if s.State == mastership.StateFollowing {
 		p.External = &metrics.External{LinkUp: s.Observed.Linked(), Lag: s.Lag()}
 	}
-	p.BackupBegan, p.BackupGood = s.Backups.Began, s.Backups.Good
+	p.BackupBegan, p.BackupGood, p.BackupProved, p.Archived = s.Backups.Began, s.Backups.Good, s.Backups.Proved, s.Backups.Archived
 	if usage := a.volume.Load(); usage != nil {
 		p.VolumeUsed, p.VolumeSize = usage.Used, usage.Size
 	}

@@ -11,13 +11,15 @@ import (
 // Record holds the times of the latest backups, in Unix seconds; 0 means none. The backup job sends it to
 // the pods, and they share it with each other.
 type Record struct {
-	Began int64 `json:"began,omitempty"` // when the last backup started
-	Good  int64 `json:"good,omitempty"`  // when the last successful backup started
+	Began    int64 `json:"began,omitempty"`    // when the last backup started
+	Good     int64 `json:"good,omitempty"`     // when the last successful backup started
+	Proved   int64 `json:"proved,omitempty"`   // when a backup last passed its test
+	Archived int64 `json:"archived,omitempty"` // the last time that the archive can restore
 }
 
 // Join returns the newer time of each kind.
 func (r Record) Join(other Record) Record {
-	return Record{max(r.Began, other.Began), max(r.Good, other.Good)}
+	return Record{max(r.Began, other.Began), max(r.Good, other.Good), max(r.Proved, other.Proved), max(r.Archived, other.Archived)}
 }
 
 // Note is the message that carries a Record to a pod.

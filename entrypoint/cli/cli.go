@@ -43,6 +43,7 @@ const usage = `usage: entrypoint COMMAND
                        make the pods move all keys to the first N shards, before the others are
                        removed. HOST is a pod, or a headless Service with all of them
   backup               copy the data of a release to a bucket; settings: the same, with ENTRYPOINT_BACKUP_*
+  archive              copy every write to the bucket, for a restore to a point in time, until it is stopped
   version              print the version
 `
 
@@ -65,7 +66,7 @@ func Run(ctx context.Context, args, environ []string, stdout, stderr io.Writer) 
 			return report(runJob(args, environ), stderr)
 		}
 		return report(status(ctx, rest, environ, stdout), stderr)
-	case "verify", "promote", "switchover", "clients", "check-shards", "repair", "shrink", "backup":
+	case "verify", "promote", "switchover", "clients", "check-shards", "repair", "shrink", "backup", "archive":
 		return report(runJob(args, environ), stderr)
 	case "version":
 		fmt.Fprintln(stdout, version)

@@ -290,6 +290,6 @@ func (d *Dir) remove(pattern string, newest int) {
 	}
 	slices.SortFunc(paths, func(a, b string) int { return cmp.Compare(written(b), written(a)) })
 	for _, path := range paths[min(newest, len(paths)):] {
-		_ = os.Remove(path) // the next start tries again
+		_ = os.RemoveAll(path) // the next start tries again
 	}
 }

@@ -48,6 +48,8 @@ type Pod struct {
 	Exporter        bool              // also write them with redis_exporter's names
 	BackupBegan     int64             // the Unix time when the last backup started; 0: none did
 	BackupGood      int64             // the same for the last one that succeeded
+	BackupProved    int64             // when a backup last passed its test
+	Archived        int64             // the last time that the archive can restore
 	VolumeUsed      int64
 	VolumeSize      int64 // 0: there is no volume
 }
@@ -144,6 +146,10 @@ func Write(to io.Writer, s Pod) error {
 		w.one("valkey_backup_last_attempt_timestamp_seconds", gauge, "Time when the last backup started.", s.BackupBegan)
 		w.one("valkey_backup_last_success_timestamp_seconds", gauge, "Time of the data in the last good backup; 0 if none succeeded.", s.BackupGood)
 	}
+	if s.BackupProved > 0 {
+		w.one("valkey_backup_last_verified_timestamp_seconds", gauge, "Time when a server last loaded a backup as a test.", s.BackupProved)
+	}
+	w.one("valkey_backup_archived_timestamp_seconds", gauge, "Latest point in time that can be restored; 0 without an archive.", s.Archived)
 	for _, m := range fields {
 		w.field(s.Info, m.metric)
 	}

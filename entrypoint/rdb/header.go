@@ -21,6 +21,8 @@ type Header struct {
 	Replid  string
 	Offset  int64
 	HasData bool
+	// Database is the one that the replication stream has selected at Offset.
+	Database int
 }
 
 const (
@@ -99,6 +101,8 @@ func (h *Header) set(key, value string) error {
 	switch key {
 	case "repl-id":
 		h.Replid = value
+	case "repl-stream-db":
+		h.Database, _ = strconv.Atoi(value)
 	case "repl-offset":
 		offset, err := strconv.ParseInt(value, 10, 64)
 		if err != nil {

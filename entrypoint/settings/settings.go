@@ -74,9 +74,11 @@
 //	BACKUP_FOLDER         the folder in it (default: CLUSTER_ID)
 //	BACKUP_KEEP           how many backups to keep; 0: all (default 7)
 //	BACKUP_ENCRYPT        true if backups are encrypted (default false)
+//	BACKUP_VERIFY         true if each backup is loaded into a server as a test; that needs SERVER and DATA_DIR (default false)
+//	BACKUP_ARCHIVE_HOURS  how far back the archive reaches (default 24)
 //	BACKUP_SECRET_DIR     folder with AWS_ACCESS_KEY_ID, AZURE_STORAGE_KEY and so on, one file each
-//	RESTORE_FROM          the backup that a release begins with if no pod holds data: latest, a name, or either behind
-//	                      the folder of another release (default: none)
+//	RESTORE_FROM          the backup that a release begins with if no pod holds data: latest, a name, a time (RFC 3339), or one of
+//	                      these behind the folder of another release (default: none)
 //	GRACE_PERIOD          the pod's terminationGracePeriodSeconds as a duration (default 30s)
 //	LOG_LEVEL             debug, info, warn or error (default info)
 package settings

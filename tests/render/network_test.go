@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	apps "k8s.io/api/apps/v1"
 	batch "k8s.io/api/batch/v1"
 	core "k8s.io/api/core/v1"
 	network "k8s.io/api/networking/v1"
@@ -60,11 +61,12 @@ func TestNamesCanBeLookedUp(t *testing.T) {
 // In a namespace where no pod may connect by default, tests and backups still can.
 func TestTasksMayConnect(t *testing.T) {
 	t.Parallel()
-	all := rendering{values: "backup: {enabled: true, s3: {bucket: b}}"}.objects(t)
+	all := rendering{values: "backup: {enabled: true, archive: {enabled: true}, s3: {bucket: b}}"}.objects(t)
 	policy := get[*network.NetworkPolicy](t, all, "rel-valkey-tasks").Spec
 	for _, pod := range []map[string]string{
 		get[*core.Pod](t, all, "rel-valkey-test").Labels,
 		get[*batch.CronJob](t, all, "rel-valkey-backup").Spec.JobTemplate.Spec.Template.Labels,
+		get[*apps.Deployment](t, all, "rel-valkey-archive").Spec.Template.Labels,
 	} {
 		require.True(t, selector(t, &policy.PodSelector).Matches(labels.Set(pod)), pod)
 	}

@@ -45,6 +45,8 @@ func TestAutoscaling(t *testing.T) {
 func TestHibernation(t *testing.T) {
 	t.Parallel()
 	const watched = "\nmetrics: {enabled: true, prometheusRule: {enabled: true}}\nbackup: {enabled: true, s3: {bucket: b}}"
+	archived := rendering{values: "hibernate: true\nbackup: {archive: {enabled: true}, s3: {bucket: b}}"}.objects(t)
+	require.Zero(t, *get[*apps.Deployment](t, archived, "rel-valkey-archive").Spec.Replicas)
 	for _, values := range []string{
 		"hibernate: true\npersistentVolumeClaimRetentionPolicy: {whenScaled: Delete}\nsentinel: {enabled: true}\nreplica: {autoscaling: {enabled: true, targetCPU: 60}}",
 		"hibernate: true\narchitecture: cluster",

@@ -33,9 +33,12 @@ func TestBackup(t *testing.T) {
 	r.WaitInSync()
 	r.Fill("key", 1000, 100)
 
-	said, err := r.Backup(store)
+	verify := []string{"ENTRYPOINT_BACKUP_VERIFY=true", "ENTRYPOINT_DATA_DIR=" + t.TempDir()}
+	said, err := r.Backup(store, verify...)
 	require.NoError(t, err, said)
 	require.Contains(t, said, "copying the data of "+r.Replicas[0].Name)
+	require.Contains(t, said, "a server has loaded 1000 keys")
+	require.NotEqual(t, "0", r.Master.Metric("valkey_backup_last_verified_timestamp_seconds"))
 	good := store.Names()
 	require.Len(t, good, 1)
 	require.FileExists(t, store.File(good[0], "manifest.json"))
@@ -80,6 +83,30 @@ func TestBackup(t *testing.T) {
 		require.NoFileExists(t, store.File(good[0], "manifest.json"))
 		require.Len(t, store.Names(), 1)
 	})
+}
+
+// A backup that fails its test fails the job, and replaces no other.
+func TestBackupFailsItsTest(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs in the stage long")
+	}
+	t.Parallel()
+	store := release.RunStore(t)
+	r := release.Run(t, release.Options{Standalone: true, Configuration: "databases 32"})
+	sendAll(t, connectToServer(t, r), "SELECT 20", "SET key value")
+	verify := []string{"ENTRYPOINT_BACKUP_VERIFY=true", "ENTRYPOINT_BACKUP_KEEP=1", "ENTRYPOINT_DATA_DIR=" + t.TempDir()}
+	load := r.Load()
+	said, err := r.Backup(store, verify...)
+	require.NoError(t, err, said)
+	load.Stop()
+	good := r.Master.Metric(lastBackup)
+
+	said, err = r.Backup(store, append(verify, "ENTRYPOINT_CONFIG_FILES=")...) // so the server has 16 databases
+	require.Error(t, err)
+	require.Contains(t, said, "has failed its test")
+	require.Contains(t, said, "more than 16 databases")
+	require.Len(t, store.Names(), 2)
+	require.Equal(t, good, r.Master.Metric(lastBackup))
 }
 
 // A backup waits for pods that restart. With repl-diskless-sync off, the server announces the snapshot's size.

@@ -21,6 +21,8 @@ sentinel:
 networkPolicy:
   allowExternalEgress: false
 backup:
+  verify: true
+  archive: {enabled: true}
   enabled: true
   encrypt: true
   s3:

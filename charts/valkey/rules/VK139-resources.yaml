@@ -1,7 +1,7 @@
 id: VK139
 title: Resources that cannot work
 check: |
-  {{- $all := dict "backup" .Values.backup "entrypoint" .Values.entrypoint }}
+  {{- $all := dict "backup" .Values.backup "backup.archive" (.Values.backup | default dict).archive "entrypoint" .Values.entrypoint }}
   {{- range $role := splitList "," (include "valkey.roles" .) }}
   {{- $_ := set $all $role (get $.Values $role) }}
   {{- end }}

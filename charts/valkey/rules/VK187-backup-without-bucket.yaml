@@ -12,6 +12,9 @@ check: |
   {{- if $backup.enabled }}
   backup.enabled: backup.s3.bucket does not say where the backups go
   {{- end }}
+  {{- if ($backup.archive | default dict).enabled }}
+  backup.archive.enabled: backup.s3.bucket does not say where the archive goes
+  {{- end }}
   {{- if (.Values.restore | default dict).from }}
   restore.from: backup.s3.bucket does not say where the backup is
   {{- end }}
@@ -30,6 +33,10 @@ bad:
   - |
     backup:
       enabled: true # <- here
+  - |
+    backup:
+      archive:
+        enabled: true # <- here
   - |
     restore:
       from: latest # <- here

@@ -71,6 +71,28 @@ BACKUP_SECRET_DIR: /run/secrets/backup
 {{- define "valkey.backupEnvironment" -}}
 {{- include "valkey.podEnvironment" (dict "root" . "role" "backup") }}
 {{ include "valkey.storeEnvironment" . }}
-BACKUP_KEEP: {{ int .Values.backup.keep | quote }}
 BACKUP_ENCRYPT: {{ .Values.backup.encrypt | quote }}
+{{- end -}}
+
+{{/* valkey.archives: `true` if the release has an archive for restores to a point in time, or nothing */}}
+{{- define "valkey.archives" -}}
+{{- if ((.Values.backup | default dict).archive | default dict).enabled -}}
+true
+{{- end -}}
+{{- end -}}
+
+{{- define "valkey.archiveEnvironment" -}}
+{{- include "valkey.backupEnvironment" . }}
+BACKUP_ARCHIVE_HOURS: {{ .Values.backup.archive.hours | default 24 | int | quote }}
+{{- end -}}
+
+{{/* valkey.jobEnvironment: dict "root" "role": the settings of the backup job. To test a backup, it runs a server like those of the role */}}
+{{- define "valkey.jobEnvironment" -}}
+{{- include "valkey.backupEnvironment" .root }}
+BACKUP_KEEP: {{ int .root.Values.backup.keep | quote }}
+{{- if .root.Values.backup.verify }}
+BACKUP_VERIFY: "true"
+CONFIG_FILES: {{ include "valkey.configFiles" . | quote }}
+RUN_DIR: /data
+{{- end }}
 {{- end -}}

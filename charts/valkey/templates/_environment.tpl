@@ -8,6 +8,7 @@ valkey.defaultSettings: the entrypoint's own defaults, which need no variable. A
 checks them. PERSISTENCE and TLS_PLAINTEXT are always set, because the checks of upgrades read them.
 */}}
 {{- define "valkey.defaultSettings" }}
+BACKUP_ARCHIVE_HOURS: "24"
 BACKUP_ENCRYPT: "false"
 BACKUP_KEEP: "7"
 BACKUP_STORE: "s3"

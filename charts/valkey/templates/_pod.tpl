@@ -54,19 +54,7 @@ spec:
     {{- toYaml . | nindent 4 }}
   {{- end }}
   initContainers:
-    - name: entrypoint
-      image: {{ include "valkey.entrypointImage" $root | quote }}
-      imagePullPolicy: {{ $root.Values.entrypoint.image.pullPolicy }}
-      command: ["/entrypoint", "install", "/opt/entrypoint"]
-      {{- with include "valkey.securityContext" (dict "root" $root "context" $values.containerSecurityContext) }}
-      {{- . | nindent 6 }}
-      {{- end }}
-      {{- with $root.Values.entrypoint.resources }}
-      resources:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      volumeMounts:
-        - {name: entrypoint, mountPath: /opt/entrypoint}
+    {{- include "valkey.installer" . | nindent 4 }}
     {{- with $values.initContainers }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
@@ -161,4 +149,21 @@ spec:
     {{- with $values.extraVolumes }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
+{{- end -}}
+
+{{/* valkey.installer: dict "root" "values": the init container that copies the entrypoint into the pod */}}
+{{- define "valkey.installer" -}}
+- name: entrypoint
+  image: {{ include "valkey.entrypointImage" .root | quote }}
+  imagePullPolicy: {{ .root.Values.entrypoint.image.pullPolicy }}
+  command: ["/entrypoint", "install", "/opt/entrypoint"]
+  {{- with include "valkey.securityContext" (dict "root" .root "context" .values.containerSecurityContext) }}
+  {{- . | nindent 2 }}
+  {{- end }}
+  {{- with .root.Values.entrypoint.resources }}
+  resources:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
+  volumeMounts:
+    - {name: entrypoint, mountPath: /opt/entrypoint}
 {{- end -}}

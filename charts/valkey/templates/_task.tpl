@@ -1,11 +1,12 @@
 {{/*
-valkey.task: the spec of a pod that runs a command of the entrypoint and ends. dict "root" "values" "name"
+valkey.task: the spec of a pod that runs a command of the entrypoint. dict "root" "values" "name"
 "command", a list in YAML, and what not every one needs: "tls", the certificate; "account", a service account; "grace", the seconds to stop in;
-"resources"; "environment", "mounts" and "volumes", more of them in YAML.
+"resources"; "environment", "mounts" and "volumes", more of them in YAML; "restart", a policy; "server", a role: the command runs in
+the image of its servers, with their configuration and an empty /data.
 */}}
 {{- define "valkey.task" -}}
 {{- $root := .root -}}
-restartPolicy: Never
+restartPolicy: {{ .restart | default "Never" }}
 {{- with .account }}
 serviceAccountName: {{ . | quote }}
 {{- end }}
@@ -26,10 +27,14 @@ nodeSelector:
 tolerations:
   {{- toYaml . | nindent 2 }}
 {{- end }}
+{{- if .server }}
+initContainers:
+  {{- include "valkey.installer" . | nindent 2 }}
+{{- end }}
 containers:
   - name: {{ .name }}
-    image: {{ include "valkey.entrypointImage" $root | quote }}
-    imagePullPolicy: {{ $root.Values.entrypoint.image.pullPolicy }}
+    image: {{ include (empty .server | ternary "valkey.entrypointImage" "valkey.image") $root | quote }}
+    imagePullPolicy: {{ (empty .server | ternary $root.Values.entrypoint $root.Values).image.pullPolicy }}
     command:
       {{- .command | trim | nindent 6 }}
     {{- with .environment }}
@@ -48,10 +53,22 @@ containers:
     volumeMounts:
       {{- . | nindent 6 }}
     {{- end }}
+      {{- if .server }}
+      - {name: entrypoint, mountPath: /opt/entrypoint, readOnly: true}
+      - {name: configuration, mountPath: /etc/valkey/configuration, readOnly: true}
+      - {name: data, mountPath: /data}
+      {{- end }}
 {{- with printf "%s\n%s" (include "valkey.clientVolumes" .) (.volumes | default "" | trim) | trim }}
 volumes:
   {{- . | nindent 2 }}
 {{- end }}
+  {{- with .server }}
+  - name: entrypoint
+    emptyDir: {}
+  - name: data
+    emptyDir: {}
+  {{- include "valkey.configurationVolume" (dict "root" $root "role" .) | nindent 2 }}
+  {{- end }}
 {{- end -}}
 
 {{/* valkey.clientVolumes: what a pod needs that connects to the servers; valkey.clientMounts mounts it */}}

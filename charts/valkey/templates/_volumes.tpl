@@ -9,17 +9,7 @@
 {{- if ne .role "sentinel" }}
 - name: location
   secret: {secretName: {{ include "valkey.locationName" $root | quote }}, optional: true}
-- name: configuration
-  projected:
-    sources:
-      - configMap: {name: {{ include "valkey.configMapName" $root | quote }}}
-      {{- range include "valkey.configurations" . | fromJsonArray }}
-      {{- if .existing }}
-      - {{ .kind }}:
-          name: {{ tpl .existing $root | quote }}
-          items: [{key: valkey.conf, path: {{ .file }}}]
-      {{- end }}
-      {{- end }}
+{{ include "valkey.configurationVolume" . }}
 {{- end }}
 {{- if ne $root.Values.architecture "standalone" }}
 - name: topology
@@ -130,4 +120,20 @@ volumeClaimTemplates:
         {{- toYaml . | nindent 8 }}
       {{- end }}
 {{- end -}}
+{{- end -}}
+
+{{/* valkey.configurationVolume: dict "root" "role" */}}
+{{- define "valkey.configurationVolume" -}}
+{{- $root := .root -}}
+- name: configuration
+  projected:
+    sources:
+      - configMap: {name: {{ include "valkey.configMapName" $root | quote }}}
+      {{- range include "valkey.configurations" . | fromJsonArray }}
+      {{- if .existing }}
+      - {{ .kind }}:
+          name: {{ tpl .existing $root | quote }}
+          items: [{key: valkey.conf, path: {{ .file }}}]
+      {{- end }}
+      {{- end }}
 {{- end -}}

@@ -32,6 +32,10 @@ spec:
         spec:
           {{- $task := dict "root" . "values" $values "name" "backup" "command" "- /entrypoint\n- backup" "tls" (include "valkey.tls" .) }}
           {{- $more := dict "account" (include "valkey.serviceAccountName" .) "grace" 30 "resources" .Values.backup.resources }}
-          {{- $own := dict "environment" (include "valkey.backupEnvironment" . | include "valkey.variables") "mounts" (include "valkey.backupMounts" .) "volumes" (include "valkey.backupVolumes" .) }}
+          {{- $own := dict "environment" (include "valkey.jobEnvironment" (dict "root" . "role" $role) | include "valkey.variables") "mounts" (include "valkey.backupMounts" .) "volumes" (include "valkey.backupVolumes" .) }}
+          {{- if .Values.backup.verify }}
+          {{- $task = merge (dict "server" $role "command" "- /opt/entrypoint/entrypoint\n- backup") $task }}
+          {{- $_ := set $more "resources" ($values.resources | default $more.resources) }}
+          {{- end }}
           {{- include "valkey.task" (merge $task $more $own) | nindent 10 }}
 {{- end }}

@@ -62,6 +62,11 @@ spec:
             matchLabels:
               {{- include "valkey.taskLabels" (dict "root" . "task" "backup") | nindent 14 }}
         {{- end }}
+        {{- if include "valkey.archives" . }}
+        - podSelector:
+            matchLabels:
+              {{- include "valkey.taskLabels" (dict "root" . "task" "archive") | nindent 14 }}
+        {{- end }}
     # Metrics
     - ports:
         - {port: {{ int .Values.containerPorts.http }}, protocol: TCP}

@@ -11,7 +11,7 @@ spec:
       app.kubernetes.io/instance: {{ .Release.Name | quote }}
       helm-valkey.github.io/fullname: {{ include "valkey.fullname" . | quote }}
     matchExpressions:
-      - {key: app.kubernetes.io/component, operator: In, values: [backup, shrink, test]}
+      - {key: app.kubernetes.io/component, operator: In, values: [archive, backup, shrink, test]}
   policyTypes: [Ingress, Egress]
   egress:
     {{- if $policy.allowExternalEgress }}
@@ -23,7 +23,7 @@ spec:
         - podSelector:
             matchLabels:
               {{- include "valkey.selectorLabels" . | nindent 14 }}
-    {{- if (.Values.backup | default dict).enabled }}
+    {{- if or (.Values.backup | default dict).enabled (include "valkey.archives" .) }}
     # The bucket
     - ports:
         - {port: {{ include "valkey.storePort" . }}, protocol: TCP}

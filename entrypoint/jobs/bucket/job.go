@@ -7,8 +7,8 @@ import (
 	"io"
 	"time"
 
-	"github.com/helm-valkey/helm-valkey/entrypoint/acl"
 	"github.com/helm-valkey/helm-valkey/entrypoint/backup"
+	"github.com/helm-valkey/helm-valkey/entrypoint/info"
 	"github.com/helm-valkey/helm-valkey/entrypoint/jobs/dump"
 	"github.com/helm-valkey/helm-valkey/entrypoint/jobs/objects"
 	"github.com/helm-valkey/helm-valkey/entrypoint/resp"
@@ -20,7 +20,12 @@ type Job struct {
 	Store    Store
 	Settings settings.Settings
 	Out      io.Writer // for people
+	// Load starts a server with a snapshot, and returns how many keys it has loaded. Nil: backups are not tested.
+	Load func(ctx context.Context, snapshot func(io.Writer) error) (keys int64, err error)
 }
+
+// ErrUnproved marks the error of a backup that is in the bucket, but has failed its test.
+var ErrUnproved = errors.New("the backup is in the bucket, but has failed its test")
 
 const (
 	askFor = 5 * time.Second // timeout for one pod
@@ -36,7 +41,7 @@ func (j Job) Run(ctx context.Context) error {
 	for rest := firstRetry; ; rest *= 2 {
 		err := j.try(ctx)
 		var store *objects.Failure
-		if err == nil || errors.As(err, &store) || rest > lastRetry || ctx.Err() != nil {
+		if err == nil || errors.As(err, &store) || errors.Is(err, ErrUnproved) || rest > lastRetry || ctx.Err() != nil {
 			return err
 		}
 		fmt.Fprintf(j.Out, "%v\ntrying again in %s\n", err, rest)
@@ -72,12 +77,33 @@ func (j Job) try(ctx context.Context) error {
 	if err := j.Store.finish(ctx, m); err != nil {
 		return err
 	}
+	if j.Load != nil {
+		if err := j.prove(ctx, m); err != nil {
+			return fmt.Errorf("%w, so no earlier one was deleted: %s: %w", ErrUnproved, m.Name, err)
+		}
+		record.Proved = time.Now().Unix()
+	}
 	record.Good = record.Began
 	fmt.Fprintf(j.Out, "backup %s is complete (%s)\n", m.Name, time.Since(start).Round(time.Millisecond))
 	if _, err := j.survey(ctx, record); err != nil {
 		fmt.Fprintln(j.Out, "not all pods could be told, so their metric of the last backup may be old:", err)
 	}
 	j.tidy(ctx, j.Settings.Backup.Keep)
+	return nil
+}
+
+// prove loads each snapshot from the bucket into a server, and counts the keys.
+func (j Job) prove(ctx context.Context, m Manifest) error {
+	for _, s := range m.Snapshots {
+		keys, err := j.Load(ctx, func(to io.Writer) error { return j.Store.Load(ctx, m, s, to) })
+		if err != nil {
+			return err
+		}
+		if keys < s.Keys-s.KeysMargin || keys > s.Keys+s.KeysMargin {
+			return fmt.Errorf("a server has loaded %d keys from %s, and the manifest says %d", keys, s.File, s.Keys)
+		}
+		fmt.Fprintf(j.Out, "tested: a server has loaded %d keys from %s\n", keys, s.File)
+	}
 	return nil
 }
 
@@ -133,12 +159,7 @@ func (j Job) take(ctx context.Context, m *Manifest, i int, s shard) error {
 
 // copy uploads the data of a pod.
 func (j Job) copy(ctx context.Context, m *Manifest, i int, pod, master backup.Pod) error {
-	if store := j.Settings.TLS.Certs; store != nil {
-		store.Trust(pod.Certificates)
-	}
-	source, err := dump.Open(ctx, resp.Options{
-		Addr: pod.Address, TLS: j.Settings.TLSTo(pod.Address), Username: acl.Replication, Password: j.Settings.PasswordOf(acl.Replication),
-	}, pod.Version)
+	source, err := dump.Open(ctx, Login(j.Settings, pod), pod.Version)
 	if err != nil {
 		return err
 	}
@@ -146,5 +167,24 @@ func (j Job) copy(ctx context.Context, m *Manifest, i int, pod, master backup.Po
 	if !pod.Master && master.Ahead(source.History, source.Offset) {
 		return errors.New("it lacks data that its master had when the backup began")
 	}
+	if err := j.count(ctx, pod, source, &m.Snapshots[i]); err != nil {
+		return err
+	}
 	return j.Store.save(ctx, m, i, source)
+}
+
+// count asks a server for its keys, just after it has begun a snapshot.
+func (j Job) count(ctx context.Context, pod backup.Pod, source *dump.Dump, s *Snapshot) error {
+	const shortestKey = int64(len("$0\r\n\r\n")) // in a command
+	login := Login(j.Settings, pod)
+	login.Timeout = askFor
+	conn, err := resp.Dial(ctx, login)
+	if err != nil {
+		return err
+	}
+	defer conn.Close()
+	reply, err := conn.Do(ctx, "INFO", "replication", "keyspace")
+	now := info.Parse(reply.Str)
+	s.Keys, s.KeysMargin = now.Keys(), max(0, now.Int("master_repl_offset")-source.Offset)/shortestKey
+	return err
 }

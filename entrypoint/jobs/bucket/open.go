@@ -34,11 +34,14 @@ func Open(s settings.Store) (Store, error) {
 		return Store{}, err
 	}
 	store := Store{Bucket: bucket, Folder: s.Folder}
-	if store.Passphrase, err = secret(s.SecretDir, PassphraseKey); err == nil && s.Encrypt && store.Passphrase == "" {
+	if store.Passphrase, err = Passphrase(s); err == nil && s.Encrypt && store.Passphrase == "" {
 		err = errors.New("backups are to be encrypted: the Secret needs the key " + PassphraseKey)
 	}
 	return store, err
 }
+
+// Passphrase returns the one that the Secret has now; "" if it has none.
+func Passphrase(s settings.Store) (string, error) { return secret(s.SecretDir, PassphraseKey) }
 
 func open(s settings.Store, transport *http.Transport) (*objects.Bucket, error) {
 	if s.Kind == settings.Azure {

@@ -9,10 +9,13 @@ import (
 	"strings"
 	"time"
 
+	"github.com/helm-valkey/helm-valkey/entrypoint/acl"
 	"github.com/helm-valkey/helm-valkey/entrypoint/backup"
 	"github.com/helm-valkey/helm-valkey/entrypoint/cluster"
 	"github.com/helm-valkey/helm-valkey/entrypoint/cluster/slot"
 	"github.com/helm-valkey/helm-valkey/entrypoint/peer"
+	"github.com/helm-valkey/helm-valkey/entrypoint/resp"
+	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
 )
 
 // shard is the pods that have the same data. A release without shards is one without a name.
@@ -94,6 +97,29 @@ func (j Job) survey(ctx context.Context, record backup.Record) ([]shard, error) 
 		<-done
 	}
 	return byShard(hosts, answers, errs)
+}
+
+// Sources sends a Record to all pods of a release without shards. It returns those that have all data, the master last.
+func Sources(ctx context.Context, s settings.Settings, record backup.Record) ([]backup.Pod, error) {
+	shards, err := Job{Settings: s}.survey(ctx, record)
+	if err != nil {
+		return nil, err
+	}
+	if shards[0].name != "" {
+		return nil, errors.New("the release has shards")
+	}
+	if _, err := shards[0].master(); err != nil {
+		return nil, err
+	}
+	return shards[0].sources(), nil
+}
+
+// Login returns how a job connects to the server of a pod.
+func Login(s settings.Settings, pod backup.Pod) resp.Options {
+	if store := s.TLS.Certs; store != nil {
+		store.Trust(pod.Certificates)
+	}
+	return resp.Options{Addr: pod.Address, TLS: s.TLSTo(pod.Address), Username: acl.Replication, Password: s.PasswordOf(acl.Replication)}
 }
 
 // byShard groups the answers of all pods. At least one pod of each shard has to answer.

@@ -22,7 +22,10 @@ func (s Store) save(ctx context.Context, m *Manifest, shard int, from io.Reader)
 	var written dump.Verifier
 	var err error
 	snapshot.Stored, err = s.Bucket.Upload(ctx, s.path(m, *snapshot), func(to io.Writer) error {
-		return s.pack(to, m.label(*snapshot), io.TeeReader(from, &written), &written)
+		if err := s.Pack(to, m.label(*snapshot), io.TeeReader(from, &written)); err != nil {
+			return err
+		}
+		return written.Check()
 	})
 	if err != nil {
 		return err
@@ -42,8 +45,8 @@ func (m *Manifest) label(snapshot Snapshot) string {
 
 func checksum(w *dump.Verifier) string { return strconv.FormatUint(w.Sum(), 16) }
 
-// pack compresses a snapshot, and encrypts it if there is a passphrase.
-func (s Store) pack(to io.Writer, label string, from io.Reader, verifier *dump.Verifier) error {
+// Pack compresses data. If there is a passphrase, it encrypts the data and binds it to the label.
+func (s Store) Pack(to io.Writer, label string, from io.Reader) error {
 	var sealed *seal.Writer
 	if s.Passphrase != "" {
 		var err error
@@ -56,7 +59,7 @@ func (s Store) pack(to io.Writer, label string, from io.Reader, verifier *dump.V
 	if _, err := io.Copy(packed, from); err != nil {
 		return err
 	}
-	if err := errors.Join(verifier.Check(), packed.Close()); err != nil || sealed == nil {
+	if err := packed.Close(); err != nil || sealed == nil {
 		return err
 	}
 	return sealed.Close()
@@ -67,7 +70,7 @@ func (s Store) Load(ctx context.Context, m Manifest, snapshot Snapshot, to io.Wr
 	body := s.Bucket.Read(ctx, s.path(&m, snapshot))
 	defer body.Close()
 	var verifier dump.Verifier
-	err := s.unpack(io.MultiWriter(to, &verifier), body, m.label(snapshot))
+	err := s.Unpack(io.MultiWriter(to, &verifier), body, m.label(snapshot))
 	if err == nil {
 		err = verifier.Check()
 	}
@@ -80,7 +83,8 @@ func (s Store) Load(ctx context.Context, m Manifest, snapshot Snapshot, to io.Wr
 	return nil
 }
 
-func (s Store) unpack(to io.Writer, body io.Reader, label string) error {
+// Unpack reverses Pack.
+func (s Store) Unpack(to io.Writer, body io.Reader, label string) error {
 	from, err := s.decrypt(bufio.NewReader(body), label)
 	if err != nil {
 		return err
@@ -117,7 +121,7 @@ func damaged(err error) error {
 	}
 	var corrupt flate.CorruptInputError
 	if errors.Is(err, gzip.ErrHeader) || errors.Is(err, gzip.ErrChecksum) || errors.Is(err, io.ErrUnexpectedEOF) || errors.As(err, &corrupt) {
-		return fmt.Errorf("the snapshot is damaged: %w", err)
+		return fmt.Errorf("the file is damaged: %w", err)
 	}
 	return err
 }

@@ -13,6 +13,7 @@ import (
 	"path"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/cluster/slot"
 	"github.com/helm-valkey/helm-valkey/entrypoint/jobs/objects"
@@ -41,6 +42,9 @@ type Snapshot struct {
 	Stored   int64    `json:"stored"`   // in the bucket, in bytes
 	Checksum string   `json:"checksum"` // CRC-64 of the snapshot, without its last eight bytes
 	Slots    slot.Set `json:"slots,omitzero"`
+	// Keys is how many the server had just after the snapshot began. The writes in between can have added or removed KeysMargin.
+	Keys       int64 `json:"keys"`
+	KeysMargin int64 `json:"keysMargin,omitempty"`
 }
 
 const (
@@ -90,6 +94,15 @@ func (s Store) At(from string) (Store, string) {
 		s.Folder = strings.Trim(folder, "/")
 	}
 	return s, name
+}
+
+// Newest returns when the newest backup began; zero if there is none.
+func (s Store) Newest(ctx context.Context) (time.Time, error) {
+	sizes, err := s.sizes(ctx)
+	if all := names(sizes); len(all) > 0 {
+		return began(all[0]), err
+	}
+	return time.Time{}, err
 }
 
 // Find returns a backup. The name Latest selects the newest one. If that has lost data, the operator has to choose: an

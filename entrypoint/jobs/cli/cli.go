@@ -40,6 +40,8 @@ func Run(ctx context.Context, args, environ []string, stdout, stderr io.Writer) 
 		err = runShrink(ctx, rest, stdout)
 	case "backup":
 		err = runBackup(ctx, environ, stdout)
+	case "archive":
+		err = runArchive(ctx, environ, stdout)
 	case "restore":
 		err = restore(ctx, rest, environ, stdout)
 	default:

@@ -13,13 +13,18 @@ import (
 	"os"
 	"path/filepath"
 	"runtime/debug"
+	"strconv"
+	"strings"
 	"time"
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/backup"
 	"github.com/helm-valkey/helm-valkey/entrypoint/data"
 	"github.com/helm-valkey/helm-valkey/entrypoint/exit"
+	"github.com/helm-valkey/helm-valkey/entrypoint/jobs/archive"
 	"github.com/helm-valkey/helm-valkey/entrypoint/jobs/bucket"
+	"github.com/helm-valkey/helm-valkey/entrypoint/jobs/scratch"
 	"github.com/helm-valkey/helm-valkey/entrypoint/rdb"
+	"github.com/helm-valkey/helm-valkey/entrypoint/resp"
 	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
 )
 
@@ -59,7 +64,13 @@ func (d *download) fetch(ctx context.Context, s settings.Settings, name string, 
 		return false, err
 	}
 	store, from := store.At(s.Data.RestoreFrom)
-	m, err := store.Find(ctx, cmp.Or(name, from))
+	name = cmp.Or(name, from)
+	if point, err := findPoint(ctx, store, name); err != nil {
+		return false, err
+	} else if point != nil {
+		return d.replay(ctx, s, point, shard)
+	}
+	m, err := store.Find(ctx, name)
 	if err != nil {
 		return false, err
 	}
@@ -78,6 +89,56 @@ func (d *download) fetch(ctx context.Context, s settings.Settings, name string, 
 		return false, err
 	}
 	header, err := rdb.ReadFile(path)
+	return !header.HasData, err
+}
+
+// findPoint returns the point in time that a name stands for; nil if it stands for a backup.
+func findPoint(ctx context.Context, store bucket.Store, name string) (*archive.Point, error) {
+	t, err := time.Parse(time.RFC3339, name)
+	if err != nil && strings.Contains(name, ":") {
+		return nil, fmt.Errorf("%s is not a time such as 2026-01-31T03:00:00Z: %w", name, err)
+	} else if err != nil && name != bucket.Latest {
+		return nil, nil
+	}
+	catalog, err := archive.List(ctx, store)
+	if err != nil {
+		return nil, err
+	}
+	if name == bucket.Latest {
+		// Names of backups have whole seconds. One is newer if the archive was switched off, or has stopped.
+		if newest, err := store.Newest(ctx); err != nil || !catalog.End().After(newest) {
+			return nil, err
+		}
+		if t, err = catalog.Latest(); err != nil {
+			return nil, err
+		}
+	}
+	point, err := archive.Find(ctx, store, catalog, t)
+	return &point, err
+}
+
+// replay makes the snapshot of a point in time. An archive has one shard.
+func (d *download) replay(ctx context.Context, s settings.Settings, point *archive.Point, shard int) (empty bool, err error) {
+	if err := d.lines.Encode(backup.Progress{Chosen: &backup.Chosen{Name: point.Time.Format(time.RFC3339Nano), Server: point.Server}}); err != nil || shard != 0 {
+		return true, err
+	}
+	fill := func(snapshot *os.File, commands io.Writer) error {
+		if err := point.Base(ctx, io.MultiWriter(snapshot, d)); err != nil {
+			return err
+		}
+		header, err := rdb.ReadFile(snapshot.Name())
+		if err != nil {
+			return err
+		}
+		if _, err := commands.Write(resp.Append(nil, "SELECT", strconv.Itoa(header.Database))); err != nil {
+			return err
+		}
+		return point.Stream(ctx, io.MultiWriter(commands, d))
+	}
+	if _, err := (scratch.Server{Settings: s, Fill: fill, Progress: func() { _, _ = d.Write(nil) }, Save: true}).Run(ctx); err != nil {
+		return false, err
+	}
+	header, err := rdb.ReadFile(filepath.Join(s.Data.Dir, data.Restored))
 	return !header.HasData, err
 }
 

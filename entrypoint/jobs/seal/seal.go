@@ -2,7 +2,8 @@
 // or reordered, or if it has another name than when it was encrypted.
 //
 // The format: a magic, a random salt, then chunks of 64 KiB, the last one shorter, each sealed with
-// AES-256-GCM. The key is made from passphrase and salt, and so differs for each stream. The nonce is
+// AES-256-GCM. The key is made from passphrase and salt, and so differs for each stream. The first half of
+// the salt is the same for all streams of a process: only that half goes into the slow PBKDF2. The nonce is
 // the chunk's number, and whether it is the last (as in "Online Authenticated-Encryption and its
 // Nonce-Reuse Misuse-Resistance", and in age). The name is associated data.
 package seal
@@ -11,17 +12,20 @@ import (
 	"bufio"
 	"crypto/aes"
 	"crypto/cipher"
+	"crypto/hkdf"
 	"crypto/pbkdf2"
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/binary"
 	"errors"
 	"io"
+	"slices"
+	"sync"
 )
 
 const (
 	magic      = "helm-valkey 1\n"
-	saltLength = 16
+	saltLength = 32
 	chunk      = 64 << 10
 	rounds     = 600_000 // recommended by OWASP for PBKDF2 with SHA-256
 )
@@ -32,8 +36,30 @@ type sealer struct {
 	nonce [12]byte
 }
 
+// processSalt is the first half of each salt that this process writes.
+var processSalt = random(saltLength / 2)
+
+func random(length int) []byte {
+	b := make([]byte, length)
+	_, _ = rand.Read(b) // never fails
+	return b
+}
+
+// stretched has the results of PBKDF2 by passphrase and salt. An archive has thousands of streams from one process.
+var stretched sync.Map
+
+func stretch(passphrase string, salt []byte) ([]byte, error) {
+	once, _ := stretched.LoadOrStore([2]string{passphrase, string(salt)}, sync.OnceValues(func() ([]byte, error) {
+		return pbkdf2.Key(sha256.New, passphrase, salt, rounds, 32)
+	}))
+	return once.(func() ([]byte, error))()
+}
+
 func newSealer(passphrase, name string, salt []byte) (*sealer, error) {
-	key, err := pbkdf2.Key(sha256.New, passphrase, salt, rounds, 32)
+	key, err := stretch(passphrase, salt[:saltLength/2])
+	if err == nil {
+		key, err = hkdf.Key(sha256.New, key, salt[saltLength/2:], magic, 32)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -63,8 +89,7 @@ type Writer struct {
 
 // NewWriter writes the header of an encrypted stream.
 func NewWriter(to io.Writer, passphrase, name string) (*Writer, error) {
-	salt := make([]byte, saltLength)
-	_, _ = rand.Read(salt) // never fails
+	salt := slices.Concat(processSalt, random(saltLength/2))
 	s, err := newSealer(passphrase, name, salt)
 	if err != nil {
 		return nil, err

@@ -4,8 +4,10 @@ package release
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"net"
 	"net/http"
@@ -18,11 +20,14 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"strings"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/helm-valkey/helm-valkey/entrypoint/jobs/archive"
 	"github.com/helm-valkey/helm-valkey/entrypoint/jobs/bucket"
 	"github.com/helm-valkey/helm-valkey/entrypoint/resp"
 	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
@@ -33,6 +38,8 @@ type Store struct {
 	tb      testing.TB
 	dir     string
 	address string
+	local   string // an address for the test itself, if the other is in another network namespace
+	folder  string // of the release
 	command *exec.Cmd
 }
 
@@ -41,7 +48,7 @@ const bucketName = "backups"
 // RunStore starts a Store, which stops at the end of the test.
 func RunStore(tb testing.TB) *Store {
 	tb.Helper()
-	s := &Store{tb: tb, dir: tb.TempDir(), address: net.JoinHostPort(freeAddress(tb), "7070")}
+	s := &Store{tb: tb, dir: tb.TempDir(), folder: ClusterID, address: net.JoinHostPort(freeAddress(tb), "7070")}
 	require.NoError(tb, os.MkdirAll(filepath.Join(s.dir, "objects", bucketName), 0o700))
 	s.Login("key", "secret")
 	s.Start()
@@ -65,10 +72,18 @@ func (s *Store) Beside(r *Release) *Store {
 func (s *Store) In(run func(func() error) error, host string) *Store {
 	s.tb.Helper()
 	near := *s
+	near.local = cmp.Or(s.local, s.address)
 	near.address = net.JoinHostPort(host, "7070")
 	require.NoError(s.tb, run(func() error { near.Start(); return nil }))
 	s.tb.Cleanup(near.Kill)
 	return &near
+}
+
+// Of returns the same store with the folder of another release.
+func (s *Store) Of(folder string) *Store {
+	other := *s
+	other.folder = folder
+	return &other
 }
 
 // Start starts the server.
@@ -101,11 +116,11 @@ func (s *Store) Secret(key, value string) {
 
 // File returns the path of a stored object, so that a test can change it.
 func (s *Store) File(name ...string) string {
-	return filepath.Join(append([]string{s.dir, "objects", bucketName, namespaceName, fullname}, name...)...)
+	return filepath.Join(append([]string{s.dir, "objects", bucketName, s.folder}, name...)...)
 }
 
 func (s *Store) settings() settings.Store {
-	return settings.Store{Endpoint: "http://" + s.address, Region: "us-east-1", Bucket: bucketName, Folder: namespaceName + "/" + fullname, SecretDir: s.dir}
+	return settings.Store{Endpoint: "http://" + cmp.Or(s.local, s.address), Region: "us-east-1", Bucket: bucketName, Folder: s.folder, SecretDir: s.dir}
 }
 
 // Values returns backup.s3 of the values with a Secret of the store's credentials.
@@ -141,6 +156,70 @@ func (r *Release) Backup(s *Store, env ...string) (said string, err error) {
 		return err
 	})
 	return said, err
+}
+
+// Archiver is the process of the chart's Deployment.
+type Archiver struct {
+	*exec.Cmd
+	tb   testing.TB
+	said output
+}
+
+// Archive starts an Archiver, which is killed at the end of the test.
+func (r *Release) Archive(s *Store) *Archiver {
+	r.TB.Helper()
+	a := &Archiver{Cmd: r.BackupJob(s), tb: r.TB}
+	a.Args[1], a.Stdout, a.Stderr = "archive", &a.said, &a.said
+	require.NoError(r.TB, r.AsClient(a.Start))
+	r.TB.Cleanup(func() {
+		_ = a.Process.Kill()
+		if _ = a.Wait(); r.TB.Failed() {
+			r.TB.Logf("the archiver said:\n%s", a.said.String())
+		}
+	})
+	return a
+}
+
+// HasSaid returns an error unless its log has a text.
+func (a *Archiver) HasSaid(text string) error {
+	if !strings.Contains(a.said.String(), text) {
+		return fmt.Errorf("the archiver has not said %q", text)
+	}
+	return nil
+}
+
+// Stop ends it as Kubernetes does.
+func (a *Archiver) Stop() {
+	a.tb.Helper()
+	require.NoError(a.tb, a.Process.Signal(syscall.SIGTERM))
+	require.NoError(a.tb, a.Wait())
+}
+
+// Spans returns the times that the archive can restore.
+func (s *Store) Spans() []archive.Span {
+	s.tb.Helper()
+	store, err := bucket.Open(s.settings())
+	require.NoError(s.tb, err)
+	catalog, err := archive.List(context.Background(), store)
+	require.NoError(s.tb, err)
+	return catalog.Spans()
+}
+
+// WaitArchived waits until the archive has all writes so far, and returns its end.
+func (s *Store) WaitArchived() (end time.Time) {
+	s.tb.Helper()
+	began := time.Now()
+	Eventually(s.tb, Patience, "an archive with all writes", func() error {
+		spans := s.Spans()
+		// The offset of a mark is read a moment before its time.
+		if len(spans) == 0 || spans[len(spans)-1].To.Sub(began) < time.Second {
+			time.Sleep(250 * time.Millisecond)
+			return fmt.Errorf("it has %v", spans)
+		}
+		end = spans[len(spans)-1].To
+		return nil
+	})
+	return end
 }
 
 // Parts returns the parts of uploads that were not completed.
