@@ -78,7 +78,9 @@ func TestPointInTime(t *testing.T) {
 		t.Run(engine.Name, func(t *testing.T) {
 			t.Parallel()
 			store := release.RunStore(t)
-			store.Secret("BACKUP_PASSPHRASE", "open sesame")
+			if !testing.Short() { // deriving the key is slow
+				store.Secret("BACKUP_PASSPHRASE", "open sesame")
+			}
 			r := release.Run(t, release.Options{Engine: engine, Replicas: 1, Password: password, Configuration: debug})
 			conn := connectToServer(t, r)
 			sendAll(t, conn, "SELECT 3", "SET in-base 1 EX 15") // the stream has no other SELECT
@@ -155,7 +157,7 @@ func TestArchiveContinues(t *testing.T) {
 		func() {},
 		func() { _ = first.Process.Kill(); r.Archive(store) },
 		func() { r.Archive(store) },
-		func() { r.Master.Kill(); r.Replicas[0].WaitOtherMaster(); r.Master.Start(); r.WaitSettled() },
+		func() { r.Master.Kill(); r.Master.WaitOtherMaster(); r.Master.Start(); r.WaitSettled() },
 		func() { r.Leader().Replace(); r.WaitSettled() },
 	} {
 		event()

@@ -44,7 +44,7 @@ func program(t *testing.T, name string) string {
 func rendered(t *testing.T, template string, into any) {
 	t.Helper()
 	command := exec.Command(program(t, "helm4"), "template", "hv", "../../charts/valkey", "--namespace=test", "--show-only=templates/"+template,
-		"--set=fullnameOverride=hv,metrics.enabled=true,metrics.prometheusRule.enabled=true,metrics.dashboard.enabled=true,backup.enabled=true,backup.s3.bucket=backups")
+		"--set=fullnameOverride=hv,metrics.enabled=true,metrics.prometheusRule.enabled=true,metrics.dashboard.enabled=true,backup.enabled=true,backup.archive.enabled=true,backup.s3.bucket=backups")
 	var failure bytes.Buffer
 	command.Stderr = &failure
 	manifest, err := command.Output()
@@ -97,6 +97,7 @@ var symptoms = map[string][]string{
 	"ValkeyExternalMasterUnreachable": {"valkey_external_master_link_up 1x70 0x70"},
 	"ValkeySlotsMissing":              {"valkey_cluster_slots_covered 16384x70 16000x70"},
 	"ValkeySentinelUnready":           {"valkey_sentinel_ready 1x70 0x70"},
+	"ValkeyArchiveBehind":             {"valkey_backup_archived_timestamp_seconds 0+60x70 4200x70"},
 	"ValkeyBackupTooOld":              {"valkey_backup_last_success_timestamp_seconds 0x70 -200000x70"}, // time begins at 0 here
 }
 

@@ -168,6 +168,13 @@ groups:
           annotations:
             summary: "The Sentinel {{ $labels.pod }} can't tell clients where the master is"
             runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#a-sentinel-doesnt-know-the-master
+        - alert: ValkeyArchiveBehind
+          expr: time() - max by (namespace) (valkey_backup_archived_timestamp_seconds) > 120
+          for: 15m
+          labels: {severity: warning}
+          annotations:
+            summary: "The latest writes of $release are not in its archive"
+            runbook_url: https://github.com/helm-valkey/helm-valkey/blob/main/docs/operations.md#the-archive-is-behind
         - alert: ValkeyBackupTooOld
           expr: time() - max by (namespace) (valkey_backup_last_success_timestamp_seconds) > $backupHours * 3600
           for: 15m

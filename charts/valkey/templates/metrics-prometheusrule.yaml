@@ -21,7 +21,7 @@ spec:
     - name: {{ $release | quote }}
       rules:
         {{- range $alert := $alerts }}
-        {{- if not (or (has $alert.alert $rule.disabled) (and (hasPrefix "ValkeyBackup" $alert.alert) (not ($.Values.backup | default dict).enabled))) }}
+        {{- if not (or (has $alert.alert $rule.disabled) (and (hasPrefix "ValkeyBackup" $alert.alert) (not ($.Values.backup | default dict).enabled)) (and (hasPrefix "ValkeyArchive" $alert.alert) (not (include "valkey.archives" $)))) }}
         {{- $_ := set $alert "expr" (include "valkey.scoped" (dict "root" $ "queries" $alert.expr)) }}
         {{- $text := toYaml $alert | replace "$release" $release }}
         {{- range $name, $value := $thresholds }}
