@@ -78,7 +78,7 @@ spec:
       app.kubernetes.io/instance: "rel"
       helm-valkey.github.io/fullname: "rel-valkey"
     matchExpressions:
-      - {key: app.kubernetes.io/component, operator: In, values: [backup, shrink, test]}
+      - {key: app.kubernetes.io/component, operator: In, values: [archive, backup, shrink, test]}
   policyTypes: [Ingress, Egress]
   egress:
     - {}

@@ -49,6 +49,12 @@ spec:
               app.kubernetes.io/instance: rel
               app.kubernetes.io/name: valkey-backup
               helm-valkey.github.io/fullname: rel-valkey
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/component: archive
+              app.kubernetes.io/instance: rel
+              app.kubernetes.io/name: valkey-archive
+              helm-valkey.github.io/fullname: rel-valkey
     # Metrics
     - ports:
         - {port: 9121, protocol: TCP}
@@ -115,7 +121,7 @@ spec:
       app.kubernetes.io/instance: "rel"
       helm-valkey.github.io/fullname: "rel-valkey"
     matchExpressions:
-      - {key: app.kubernetes.io/component, operator: In, values: [backup, shrink, test]}
+      - {key: app.kubernetes.io/component, operator: In, values: [archive, backup, shrink, test]}
   policyTypes: [Ingress, Egress]
   egress:
     # Names
@@ -486,6 +492,117 @@ spec:
       targetPort: sentinel-tls
       protocol: TCP
     - {name: sentinel-tls, port: 26390, targetPort: sentinel-tls, protocol: TCP}
+---
+# Source: valkey/templates/archive-deployment.yaml
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: "rel-valkey-archive"
+  namespace: "space"
+  labels:
+    app.kubernetes.io/component: archive
+    app.kubernetes.io/instance: rel
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: valkey
+    app.kubernetes.io/version: "9.1"
+    helm-valkey.github.io/fullname: rel-valkey
+    helm.sh/chart: valkey-0.1.0
+spec:
+  replicas: 1
+  # The old pod goes on until the new one follows the stream, so an upgrade leaves no gap
+  minReadySeconds: 5
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: archive
+      app.kubernetes.io/instance: rel
+      app.kubernetes.io/name: valkey-archive
+      helm-valkey.github.io/fullname: rel-valkey
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: archive
+        app.kubernetes.io/instance: rel
+        app.kubernetes.io/name: valkey-archive
+        helm-valkey.github.io/fullname: rel-valkey
+        rel-valkey-client: "true"
+    spec:
+      restartPolicy: Always
+      serviceAccountName: "rel-valkey"
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 30
+      securityContext:
+        fsGroup: 999
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 999
+        runAsNonRoot: true
+        runAsUser: 999
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+        - name: archive
+          image: "ghcr.io/helm-valkey/entrypoint:0.1.0"
+          imagePullPolicy: IfNotPresent
+          command:
+            - /entrypoint
+            - archive
+          env:
+            - {name: ENTRYPOINT_POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            - {name: ENTRYPOINT_POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+            - {name: ENTRYPOINT_BACKUP_BUCKET, value: "backups"}
+            - {name: ENTRYPOINT_BACKUP_ENCRYPT, value: "true"}
+            - {name: ENTRYPOINT_BACKUP_ENDPOINT, value: "https://minio.example.org:9000"}
+            - {name: ENTRYPOINT_BACKUP_SECRET_DIR, value: "/run/secrets/backup"}
+            - {name: ENTRYPOINT_CLUSTER_ID, value: "space/rel-valkey"}
+            - {name: ENTRYPOINT_KEY_FILE, value: "/run/secrets/valkey/key"}
+            - {name: ENTRYPOINT_MASTER, value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"}
+            - {name: ENTRYPOINT_PEERS_FILE, value: "/etc/valkey/topology/peers"}
+            - {name: ENTRYPOINT_ROLE, value: "backup"}
+            - {name: ENTRYPOINT_TLS_CA_FILE, value: "/run/secrets/tls/ca.crt"}
+            - {name: ENTRYPOINT_TLS_CERT_FILE, value: "/run/secrets/tls/tls.crt"}
+            - {name: ENTRYPOINT_TLS_CLIENTS, value: "yes"}
+            - {name: ENTRYPOINT_TLS_CLIENTS_USER, value: "CN"}
+            - {name: ENTRYPOINT_TLS_KEY_FILE, value: "/run/secrets/tls/tls.key"}
+            - {name: ENTRYPOINT_TLS_PLAINTEXT, value: "false"}
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+              - ALL
+            privileged: false
+            readOnlyRootFilesystem: true
+            runAsGroup: 999
+            runAsNonRoot: true
+            runAsUser: 999
+            seccompProfile:
+              type: RuntimeDefault
+          resources:
+            requests:
+              cpu: 50m
+              memory: 128Mi
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - {name: secrets, mountPath: /run/secrets/valkey, readOnly: true}
+            - {name: certificate, mountPath: /run/secrets/tls, readOnly: true}
+            - {name: topology, mountPath: /etc/valkey/topology, readOnly: true}
+            - {name: backup-credentials, mountPath: /run/secrets/backup, readOnly: true}
+      volumes:
+        - name: secrets
+          projected:
+            sources:
+              - secret:
+                  name: "rel-valkey-key"
+                  items: [{key: token, path: key}]
+        - name: certificate
+          secret:
+            secretName: "rel-valkey-tls"
+        - name: topology
+          configMap:
+            name: "rel-valkey-topology"
+        - name: backup-credentials
+          secret:
+            secretName: "backups"
+            optional: true
 ---
 # Source: valkey/templates/master-statefulset.yaml
 apiVersion: apps/v1
@@ -1242,12 +1359,35 @@ spec:
             runAsUser: 999
             seccompProfile:
               type: RuntimeDefault
-          containers:
-            - name: backup
+          initContainers:
+            - name: entrypoint
               image: "ghcr.io/helm-valkey/entrypoint:0.1.0"
               imagePullPolicy: IfNotPresent
+              command: ["/entrypoint", "install", "/opt/entrypoint"]
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop:
+                  - ALL
+                privileged: false
+                readOnlyRootFilesystem: true
+                runAsGroup: 999
+                runAsNonRoot: true
+                runAsUser: 999
+                seccompProfile:
+                  type: RuntimeDefault
+              resources:
+                requests:
+                  cpu: 10m
+                  memory: 16Mi
+              volumeMounts:
+                - {name: entrypoint, mountPath: /opt/entrypoint}
+          containers:
+            - name: backup
+              image: "docker.io/valkey/valkey:9.1"
+              imagePullPolicy: IfNotPresent
               command:
-                - /entrypoint
+                - /opt/entrypoint/entrypoint
                 - backup
               env:
                 - {name: ENTRYPOINT_POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
@@ -1256,11 +1396,14 @@ spec:
                 - {name: ENTRYPOINT_BACKUP_ENCRYPT, value: "true"}
                 - {name: ENTRYPOINT_BACKUP_ENDPOINT, value: "https://minio.example.org:9000"}
                 - {name: ENTRYPOINT_BACKUP_SECRET_DIR, value: "/run/secrets/backup"}
+                - {name: ENTRYPOINT_BACKUP_VERIFY, value: "true"}
                 - {name: ENTRYPOINT_CLUSTER_ID, value: "space/rel-valkey"}
+                - {name: ENTRYPOINT_CONFIG_FILES, value: "/etc/valkey/configuration/common.conf,/etc/valkey/configuration/master.conf"}
                 - {name: ENTRYPOINT_KEY_FILE, value: "/run/secrets/valkey/key"}
                 - {name: ENTRYPOINT_MASTER, value: "rel-valkey-master-0.rel-valkey-master-headless.space.svc.cluster.local"}
                 - {name: ENTRYPOINT_PEERS_FILE, value: "/etc/valkey/topology/peers"}
                 - {name: ENTRYPOINT_ROLE, value: "backup"}
+                - {name: ENTRYPOINT_RUN_DIR, value: "/data"}
                 - {name: ENTRYPOINT_TLS_CA_FILE, value: "/run/secrets/tls/ca.crt"}
                 - {name: ENTRYPOINT_TLS_CERT_FILE, value: "/run/secrets/tls/tls.crt"}
                 - {name: ENTRYPOINT_TLS_CLIENTS, value: "yes"}
@@ -1289,6 +1432,9 @@ spec:
                 - {name: certificate, mountPath: /run/secrets/tls, readOnly: true}
                 - {name: topology, mountPath: /etc/valkey/topology, readOnly: true}
                 - {name: backup-credentials, mountPath: /run/secrets/backup, readOnly: true}
+                - {name: entrypoint, mountPath: /opt/entrypoint, readOnly: true}
+                - {name: configuration, mountPath: /etc/valkey/configuration, readOnly: true}
+                - {name: data, mountPath: /data}
           volumes:
             - name: secrets
               projected:
@@ -1306,6 +1452,14 @@ spec:
               secret:
                 secretName: "backups"
                 optional: true
+            - name: entrypoint
+              emptyDir: {}
+            - name: data
+              emptyDir: {}
+            - name: configuration
+              projected:
+                sources:
+                  - configMap: {name: "rel-valkey-configuration"}
 ---
 # Source: valkey/templates/tls-certificate.yaml
 apiVersion: cert-manager.io/v1
