@@ -4,6 +4,10 @@ package e2e
 
 import (
 	"crypto/rand"
+	"encoding/base64"
+	"os"
+	"path/filepath"
+	"regexp"
 	"strconv"
 	"testing"
 	"time"
@@ -63,7 +67,17 @@ func withStore(t *testing.T, store *release.Store, name string, more values) *cl
 func TestBackup(t *testing.T) {
 	t.Parallel()
 	store := cluster.RunStore(t)
-	old := withStore(t, store, "old", values{"backup": values{"enabled": true, "resources": values{"limits": values{"memory": "64Mi"}}}})
+	old := cluster.New(t, "old", cluster.Helm4, cluster.Newest(t, "valkey"))
+	run(t, old, "create", "secret", "generic", "bucket", "--from-literal=AWS_ACCESS_KEY_ID=key", "--from-literal=AWS_SECRET_ACCESS_KEY=secret", "--from-literal=other=LEAK-secret")
+	configured := values{
+		"replica": values{"replicaCount": 1},
+		"backup":  values{"enabled": true, "s3": cluster.Merge(store.Values("bucket"), values{"prefix": "shop"}), "resources": values{"limits": values{"memory": "64Mi"}}},
+		// For the report.
+		"auth":                values{"acl": values{"users": []values{{"name": "a", "password": "LEAK-user"}, {"name": "b", "rules": ">LEAK-rules ~* +get"}}}},
+		"commonConfiguration": "# requirepass LEAK-comment", // the chart refuses the directive itself
+		"extraEnvVars":        []values{{"name": "MINE", "value": "LEAK-variable"}},
+	}
+	old.Install(configured)
 	value := make([]byte, 1<<20)
 	const count = 80
 	for i := range count {
@@ -73,7 +87,52 @@ func TestBackup(t *testing.T) {
 	said, err := old.Backup()
 	require.NoError(t, err, said)
 
-	restored := withStore(t, store, "new", values{"restore": values{"from": old.Namespace + "/" + old.Fullname() + "/latest"}})
+	name := requireOneBackup(t, old)
+	require.Equal(t, strconv.Itoa(count), old.CLI("--", "DBSIZE"))
+	requireReport(t, old)
+
+	restored := old.Restore("new", name)
 	require.EqualValues(t, count, restored.Do(cluster.Master, "DBSIZE").Int)
 	require.Equal(t, string(value), restored.Do(cluster.Master, "GET", "key:"+strconv.Itoa(count-1)).Str)
+	if testing.Short() {
+		return
+	}
+	said, err = old.Plugin("logs", old.Name, "--since", "1h")
+	require.NoError(t, err, said)
+	require.Regexp(t, `Z old-valkey-replica-0 .*Ready to accept connections`, said)
+	said, err = old.Plugin("restore", old.Name, "new")
+	require.Error(t, err)
+	require.Contains(t, said, "choose another name")
+	said, err = restored.Backup()
+	require.NoError(t, err, said)
+	said, err = old.TryUpgrade(cluster.Merge(configured, values{"hibernate": true}))
+	require.NoError(t, err, said)
+	require.Equal(t, name, requireOneBackup(t, old), "it needs no server, and the new release has its own folder")
+}
+
+// requireOneBackup returns the name of the only backup that `helm valkey backups` lists.
+func requireOneBackup(t *testing.T, r *cluster.Release) string {
+	t.Helper()
+	said, err := r.Plugin("backups", r.Name)
+	require.NoError(t, err, said)
+	rows := regexp.MustCompile(`(?m)^(\S+Z) +\d+m +8\d\.\dMi +1 `).FindAllStringSubmatch(said, -1)
+	require.Len(t, rows, 1, said)
+	return rows[0][1]
+}
+
+// requireReport requires a report with all its parts, and without secrets.
+func requireReport(t *testing.T, r *cluster.Release) {
+	t.Helper()
+	file := filepath.Join(t.TempDir(), "report.txt")
+	said, err := r.Plugin("report", r.Name, "--file", file)
+	require.NoError(t, err, said)
+	content, err := os.ReadFile(file)
+	require.NoError(t, err)
+	report := string(content)
+	for _, want := range []string{"TIME (UTC)", "requirepass (hidden)", "kind: StatefulSet", "kind: PersistentVolumeClaim", "Normal Scheduled", "Ready to accept connections"} {
+		require.Contains(t, report, want)
+	}
+	for _, secret := range []string{"LEAK", "TEVBS", r.Password(), base64.StdEncoding.EncodeToString([]byte(r.Password()))} {
+		require.NotContains(t, report, secret)
+	}
 }

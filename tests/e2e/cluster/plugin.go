@@ -129,6 +129,25 @@ func (r *Release) CheckShards() string {
 	return said
 }
 
+// CLI runs `helm valkey cli`, which has to succeed, and returns its output.
+func (r *Release) CLI(args ...string) string {
+	r.TB.Helper()
+	said, err := r.Plugin(append([]string{"cli", r.Name, "--timeout", "30s"}, args...)...)
+	require.NoError(r.TB, err, said)
+	return strings.TrimSpace(said)
+}
+
+// Restore runs `helm valkey restore`, and waits until the new release is ready. It ends with the namespace.
+func (r *Release) Restore(name, backup string) *Release {
+	r.TB.Helper()
+	said, err := r.Plugin("restore", r.Name, name, "--backup", backup, "--chart", filepath.Join(Root(r.TB), chartPath))
+	require.NoError(r.TB, err, said)
+	restored := *r
+	restored.Name = name
+	restored.WaitReady()
+	return &restored
+}
+
 // Backup runs `helm valkey backup`, and returns its output.
 func (r *Release) Backup() (string, error) {
 	r.TB.Helper()

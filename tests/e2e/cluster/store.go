@@ -5,6 +5,7 @@ package cluster
 import (
 	"net"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -13,9 +14,14 @@ import (
 	"github.com/helm-valkey/helm-valkey/tests/server/release"
 )
 
+// storePort lets one test at a time have a store: all listen at the same address.
+var storePort sync.Mutex
+
 // RunStore starts an S3 server that pods can reach. It stops at the end of the test.
 func RunStore(tb testing.TB) *release.Store {
 	tb.Helper()
+	storePort.Lock()
+	tb.Cleanup(storePort.Unlock)
 	config, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
 	require.NoError(tb, err, howToStart)
 	host := ""
