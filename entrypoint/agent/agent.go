@@ -65,6 +65,7 @@ type Agent struct {
 	promoting     sync.Mutex                 // held while the operator's promote command runs
 	shards        shards                     // the other shards of the release
 	volume        atomic.Pointer[data.Usage] // nil without a volume
+	killed        atomic.Int64               // see Memory.Killed
 	shared        shared                     // scripts and settings of clients
 }
 

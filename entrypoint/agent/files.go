@@ -10,6 +10,7 @@ import (
 
 	"github.com/helm-valkey/helm-valkey/entrypoint/clock"
 	"github.com/helm-valkey/helm-valkey/entrypoint/data"
+	"github.com/helm-valkey/helm-valkey/entrypoint/server"
 )
 
 // The agent's files beside the data. The pod works without any of them.
@@ -37,10 +38,16 @@ func (a *Agent) measureVolume(ctx context.Context) {
 	}
 }
 
-// saveHistory saves the history whenever it has changed, and a last time when ctx is done.
+// saveHistory saves the history whenever it has changed, and a last time when ctx is done. It also notes when the kernel kills
+// a process for memory.
 func (a *Agent) saveHistory(ctx context.Context) {
+	kills := server.MemoryKills(server.ControlGroup)
 	for saved, last := a.snapshot().History, false; !last; _ = clock.Sleep(ctx, filesEvery) {
 		last = ctx.Err() != nil
+		if n := server.MemoryKills(server.ControlGroup); n > kills {
+			kills = n
+			a.killed.Store(time.Now().Unix())
+		}
 		if history := a.snapshot().History; !slices.Equal(history, saved) {
 			a.save(historyFile, history, data.Cached)
 			saved = history

@@ -70,8 +70,9 @@ type Replication struct {
 // Memory is the server's memory, in bytes.
 type Memory struct {
 	Used   int64 `json:"used"`
-	Max    int64 `json:"max"`    // maxmemory; 0: no limit
-	Evicts bool  `json:"evicts"` // at the limit, the server evicts keys instead of refusing writes
+	Max    int64 `json:"max"`              // maxmemory; 0: no limit
+	Evicts bool  `json:"evicts"`           // at the limit, the server evicts keys instead of refusing writes
+	Killed int64 `json:"killed,omitempty"` // Unix time at which the kernel last killed a process of this container for memory
 }
 
 // Clients counts connections and commands.
@@ -121,7 +122,7 @@ func (a *Agent) Status() Status {
 			Replid: i["master_replid"], Offset: i.Int("master_repl_offset"), Replid2: i["master_replid2"], SecondOffset: i.Int("second_repl_offset"),
 			LinkUp: observed.Linked(), Syncing: observed.Syncing(), Lag: int64(lag(s).Seconds()), InSync: s.InSync,
 		},
-		Memory:        Memory{Used: i.Int("used_memory"), Max: i.Int("maxmemory"), Evicts: i["maxmemory_policy"] != "noeviction"},
+		Memory:        Memory{Used: i.Int("used_memory"), Max: i.Int("maxmemory"), Evicts: i["maxmemory_policy"] != "noeviction", Killed: a.killed.Load()},
 		Clients:       Clients{Connected: i.Int("connected_clients"), Max: i.Int("maxclients"), Operations: i.Int("instantaneous_ops_per_sec")},
 		Configuration: Configuration{Pending: observed.ConfigProblems, Users: observed.UserProblems, Changed: observed.ClientSettings},
 	}

@@ -65,6 +65,19 @@ func MemoryLimit(group string) int64 {
 	return 0
 }
 
+// MemoryKills returns how many processes of a control group the kernel has killed for memory. Kubernetes shows that only if the
+// whole container ends, and with version 1 it goes on.
+func MemoryKills(group string) (kills int) {
+	for _, file := range []string{"memory.events", "memory/memory.oom_control"} {
+		content, _ := os.ReadFile(filepath.Join(group, file))
+		if _, rest, found := strings.Cut(string(content), "\noom_kill "); found {
+			count, _, _ := strings.Cut(rest, "\n")
+			kills, _ = strconv.Atoi(count)
+		}
+	}
+	return kills
+}
+
 // applyConfiguration gives the server the directives that have changed.
 func (w *watcher) applyConfiguration() {
 	want := w.config.Load()

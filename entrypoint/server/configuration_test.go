@@ -12,6 +12,19 @@ import (
 	"github.com/helm-valkey/helm-valkey/entrypoint/resp"
 )
 
+func TestMemoryKills(t *testing.T) {
+	for file, content := range map[string]string{
+		"memory.events":             "low 0\nhigh 0\nmax 9\noom 3\noom_kill 2\noom_group_kill 0\n",
+		"memory/memory.oom_control": "oom_kill_disable 0\nunder_oom 0\noom_kill 2\n",
+	} {
+		group := t.TempDir()
+		require.Zero(t, MemoryKills(group))
+		require.NoError(t, os.Mkdir(filepath.Join(group, "memory"), 0o700))
+		require.NoError(t, os.WriteFile(filepath.Join(group, file), []byte(content), 0o600))
+		require.Equal(t, 2, MemoryKills(group), file)
+	}
+}
+
 func TestMemoryLimit(t *testing.T) {
 	for name, tt := range map[string]struct {
 		file, content string

@@ -92,10 +92,13 @@ func (r *Release) Judge(now time.Time) {
 	}
 }
 
-// container reports what Kubernetes knows.
+// container reports a container that doesn't run, or was killed.
 func (r *Release) container(p *Pod) {
+	if s := p.Server; s != nil && r.now.Sub(time.Unix(s.Memory.Killed, 0)) < recent {
+		p.Killed = age(r.now.Sub(time.Unix(s.Memory.Killed, 0)))
+	}
 	if p.Killed != "" {
-		r.add(p.Name, memoryFull, "raise the memory limit, or lower maxmemory to at most three quarters of it", "ran out of memory %s ago (OOMKilled)", p.Killed)
+		r.add(p.Name, memoryFull, "raise the memory limit, or lower maxmemory to at most three quarters of it. The values are: helm get values RELEASE", "ran out of memory %s ago (OOMKilled)", p.Killed)
 	}
 	if p.Down != "" && p.Stopping == "" {
 		r.down(p)
@@ -267,30 +270,32 @@ func (r *Release) state(p, master *Pod) {
 		r.add(p.Name, cutOff, network, "sees no master, although %s is one: %s", master.Name, s.Reason)
 	case s.State == "master" && master != p:
 		r.add(p.Name, cutOff, network, "is master in term %d, although %s has replaced it", s.Term, master.Name)
-	case s.Unready != "":
-		// Unready may say only how far it is behind. Reason has the server's words.
-		why := s.Unready
-		if !strings.Contains(why, s.Reason) {
-			why += ": " + s.Reason
-		}
-		r.add(p.Name, missing, syncFix(why, master), "is not ready: %s", why)
-	case s.Replication.Lag > maxLag:
-		r.add(p.Name, missing, syncFix(s.Reason, master), "is %ds behind %s", s.Replication.Lag, master.Name)
+	case s.Unready != "", s.State == "replica" && s.Replication.Lag > maxLag:
+		r.sync(p, master)
 	}
 	if e := s.External; e != nil && (e.Problem != "" || s.State == "following" && !e.LinkUp) {
 		r.add(p.Name, oldServer, "check that server, and externalMaster in the values", "can't copy %s: %s", e.Address, cmp.Or(e.Problem, "there is no connection"))
 	}
 }
 
-// syncFix returns what to do about a replica that is not in sync.
-func syncFix(why string, master *Pod) string {
+// sync reports a replica that is not ready, or lags. Its reason has the server's own words.
+func (r *Release) sync(p, master *Pod) {
+	s, log := p.Server, "kubectl logs "+master.Name+" --tail=50"
 	switch {
-	case strings.Contains(why, "client-output-buffer-limit"):
-		return "raise client-output-buffer-limit for replicas in commonConfiguration. The master says by how much: kubectl logs " + master.Name + " --tail=50"
-	case strings.Contains(why, "Timeout connecting"), strings.Contains(why, "Error condition on socket"):
-		return "it can't connect to the master's server (port 6379 by default): " + network
+	case strings.Contains(s.Reason, "client-output-buffer-limit"):
+		r.add(p.Name, missing, "raise that limit in commonConfiguration, or write less until it has the data. The master's side: "+log, "can't finish its %s", s.Reason)
+	case strings.Contains(s.Reason, "Timeout connecting"), strings.Contains(s.Reason, "Error condition on socket"):
+		_, words, _ := strings.Cut(s.Reason, ": ")
+		r.add(p.Name, cutOff, network, "can't connect to the server of %s (port 6379 by default): %s", master.Name, words)
+	case s.State == "replica" && s.Replication.Lag > 1:
+		r.add(p.Name, missing, "if that grows, see whether it gets too little CPU, or "+network, "is %ds behind %s", s.Replication.Lag, master.Name)
+	default:
+		why := s.Unready
+		if !strings.Contains(why, s.Reason) {
+			why += ": " + s.Reason
+		}
+		r.add(p.Name, missing, "wait until it has the data. If that never ends: "+log, "is not ready: %s", why)
 	}
-	return "wait until it has the data. If that never ends: kubectl logs " + master.Name + " --tail=50"
 }
 
 func (r *Release) loss(p *Pod, now time.Time) {
@@ -312,11 +317,11 @@ func (r *Release) limits(p *Pod) {
 	s := p.Server
 	full := func(used, limit int64) bool { return limit > 0 && float64(used) > almostFull*float64(limit) }
 	if full(s.Memory.Used, s.Memory.Max) && !s.Memory.Evicts {
-		r.add(p.Name, memoryFull, "raise maxmemory and the memory limit, delete keys, or set expiry times", "uses %s of %s memory, and refuses writes when that is full", size(s.Memory.Used), size(s.Memory.Max))
+		r.add(p.Name, memoryFull, "raise maxmemory and the memory limit, delete keys, or set expiry times. The largest keys: helm valkey cli RELEASE POD -- --memkeys", "uses %s of %s memory, and refuses writes when that is full", size(s.Memory.Used), size(s.Memory.Max))
 	}
 	const leaks = "look for clients that don't close connections, or raise the limit: "
 	if full(s.Clients.Connected, s.Clients.Max) {
-		r.add(p.Name, refused, leaks+"maxclients", "has %d of %d connections", s.Clients.Connected, s.Clients.Max)
+		r.add(p.Name, refused, leaks+"maxclients. These are connected: helm valkey cli RELEASE POD -- CLIENT LIST", "has %d of %d connections", s.Clients.Connected, s.Clients.Max)
 	}
 	if full(s.Clients.Proxied, s.Clients.MaxProxied) {
 		r.add(p.Name, refused, leaks+"proxy.maxConnections", "has %d of %d connections at its write endpoint", s.Clients.Proxied, s.Clients.MaxProxied)

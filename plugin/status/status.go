@@ -111,6 +111,7 @@ type Memory struct {
 	Used   int64 `json:"used"`
 	Max    int64 `json:"max"`
 	Evicts bool  `json:"evicts"`
+	Killed int64 `json:"killed,omitempty"`
 }
 
 // Clients counts connections and commands.

@@ -93,6 +93,10 @@ func TestJudge(t *testing.T) {
 		{"a replica copies the data", func(p []*Pod) {
 			p[replica].Server.State, p[replica].Server.Unready = "syncing", "full sync from hv-master-0"
 		}, []string{"hv-replica-0 is not ready: full sync from hv-master-0 #replicas-are-missing"}},
+		{"a replica can't connect", func(p []*Pod) {
+			s := p[replica].Server
+			s.State, s.Unready, s.Reason = "syncing", "1m5s behind hv-master-0", "full sync from hv-master-0: Timeout connecting to the PRIMARY"
+		}, []string{"hv-replica-0 can't connect to the server of hv-master-0 (port 6379 by default): Timeout connecting to the PRIMARY #a-pod-is-cut-off"}},
 		{"a pod doesn't answer", func(p []*Pod) { p[replica].Server, p[replica].Silent = nil, "timeout of 5s" },
 			[]string{"hv-replica-0 doesn't answer: timeout of 5s #a-pod-is-cut-off"}},
 		// Whoever may not run commands in pods does not learn whether there is a master.
@@ -135,6 +139,8 @@ func TestJudge(t *testing.T) {
 		{"a crash", func(p []*Pod) { p[replica].Server, p[replica].Down = nil, "CrashLoopBackOff" }, []string{"hv-replica-0 doesn't run: CrashLoopBackOff #the-server-crashes"}},
 		{"a stop", func(p []*Pod) { p[replica].Stopping, p[replica].Server.Unready = "3m", "leaving" }, []string{"hv-replica-0 has been stopping for 3m #an-upgrade-hangs"}},
 		{"out of memory before", func(p []*Pod) { p[replica].Killed = "3m" }, []string{"hv-replica-0 ran out of memory 3m ago (OOMKilled) #memory-is-almost-full"}},
+		{"only the server was killed", func(p []*Pod) { p[replica].Server.Memory.Killed = now.Unix() - 180 },
+			[]string{"hv-replica-0 ran out of memory 3m ago (OOMKilled) #memory-is-almost-full"}},
 		{"memory is full", func(p []*Pod) {
 			p[master].Server.Memory.Used, p[master].Server.Memory.Max, p[master].Server.Memory.Evicts = 95<<20, 100<<20, false
 		},
