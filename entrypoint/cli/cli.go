@@ -24,6 +24,8 @@ const usage = `usage: entrypoint COMMAND
   status [--text]      print this pod's status as JSON. With --text: the whole release, with its problems
   clients [--each | --json]
                        show who is connected to this pod: sums by address, user and name, or each connection
+  cli [--endpoint] [ARGUMENT...]
+                       run valkey-cli or redis-cli, logged in to this pod's server or its write endpoint
   verify --write HOST:PORT [--read HOST:PORT] [--sentinel HOST:PORT] [--master-set NAME]
          [--cluster-id NAMESPACE/RELEASE --release-key-file FILE] [--timeout 30s]
          [--ca-file FILE --cert-file FILE --key-file FILE]
@@ -44,6 +46,7 @@ const usage = `usage: entrypoint COMMAND
                        removed. HOST is a pod, or a headless Service with all of them
   backup               copy the data of a release to a bucket; settings: the same, with ENTRYPOINT_BACKUP_*
   archive              copy every write to the bucket, for a restore to a point in time, until it is stopped
+  backups              list the backups in that bucket
   version              print the version
 `
 
@@ -66,7 +69,7 @@ func Run(ctx context.Context, args, environ []string, stdout, stderr io.Writer) 
 			return report(runJob(args, environ), stderr)
 		}
 		return report(status(ctx, rest, environ, stdout), stderr)
-	case "verify", "promote", "switchover", "clients", "check-shards", "repair", "shrink", "backup", "archive":
+	case "verify", "promote", "switchover", "clients", "check-shards", "repair", "shrink", "backup", "backups", "archive", "cli":
 		return report(runJob(args, environ), stderr)
 	case "version":
 		fmt.Fprintln(stdout, version)

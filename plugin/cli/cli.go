@@ -20,7 +20,7 @@ const (
 
 // Run runs the command and returns its exit code.
 func Run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
-	a := app{streams: streams{in: newInterruptible(ctx, stdin), out: stdout, err: stderr}}
+	a := app{streams: streams{in: newInterruptible(ctx, stdin), out: stdout, err: stderr}, stdin: stdin}
 	root := a.root()
 	root.SetArgs(args)
 	root.SetOut(stdout)
@@ -57,7 +57,8 @@ func (e *usageError) Error() string { return e.text }
 // app is one run of the program.
 type app struct {
 	streams
-	started bool // the command line was read, and its command called
+	stdin   io.Reader // as it was given, for programs that need a terminal
+	started bool      // the command line was read, and its command called
 	code    int
 }
 
@@ -81,6 +82,9 @@ func (a *app) root() *cobra.Command {
 		a.history(),
 		a.switchover(),
 		a.clients(),
+		a.logs(),
+		a.prompt(),
+		a.report(),
 		a.lint(),
 		a.migrate(),
 		a.postRender(),
@@ -88,6 +92,8 @@ func (a *app) root() *cobra.Command {
 		a.promote(),
 		a.checkShards(),
 		a.backup(),
+		a.backups(),
+		a.restore(),
 		a.resize(),
 		a.explain(),
 		a.rules(),

@@ -109,7 +109,7 @@ func TestUsageErrors(t *testing.T) {
 // Helm's completion script asks the plugin, which answers as cobra does.
 func TestCompletion(t *testing.T) {
 	for args, want := range map[string]string{
-		"l":              "lint\tFind all that is wrong with values\n:4\n",
+		"li":             "lint\tFind all that is wrong with values\n:4\n",
 		"lint|--format|": "text\njson\ngithub\n:4\n",
 		"lint|--fail":    "--fail-on\tlowest severity that makes the exit code 1: error, warning\n:4\n",
 		"lint|-f|":       "yaml\nyml\n:8\n",

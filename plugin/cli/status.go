@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -161,11 +162,13 @@ func findReleases(ctx context.Context, kubectl driver.Kubectl, name string) ([]*
 	if name == "" {
 		selector, flags = ours.FullnameLabel, []string{"--all-namespaces"}
 	}
-	objects, err := getObjects(ctx, kubectl, namespace, "statefulsets,cronjobs,pods", selector, flags...)
+	objects, err := getObjects(ctx, kubectl, namespace, "statefulsets,pods", selector, flags...)
 	if err != nil {
 		return nil, fmt.Errorf("read the pods: %w", err)
 	}
-	releases := status.Releases(objects, time.Now())
+	cronJobs, _ := getObjects(ctx, kubectl, namespace, "cronjobs", selector, flags...) // not everybody may list them
+	cronJobs = slices.DeleteFunc(cronJobs, func(o manifest.Object) bool { return o.Kind() != "CronJob" })
+	releases := status.Releases(append(objects, cronJobs...), time.Now())
 	switch {
 	case len(releases) > 0:
 	case name == "":

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"slices"
@@ -41,6 +42,35 @@ func (h Helm) about(ctx context.Context, release string, args ...string) ([]byte
 		err = ErrNotFound
 	}
 	return out, err
+}
+
+// Values returns the values that a release was given.
+func (h Helm) Values(ctx context.Context, release string) (given map[string]any, err error) {
+	out, err := h.about(ctx, release, "get", "values", "--output=json")
+	if err == nil {
+		err = json.Unmarshal(out, &given)
+	}
+	return given, err
+}
+
+// Chart returns the name and the version of a release's chart.
+func (h Helm) Chart(ctx context.Context, release string) (name, version string, err error) {
+	var metadata struct{ Chart, Version string }
+	out, err := h.about(ctx, release, "get", "metadata", "--output=json")
+	if err == nil {
+		err = json.Unmarshal(out, &metadata)
+	}
+	return metadata.Chart, metadata.Version, err
+}
+
+// Install installs a release. The values may have passwords, so Helm reads them from its input.
+func (h Helm) Install(ctx context.Context, release, chart, version string, values map[string]any, stdout io.Writer, flags ...string) error {
+	text, err := json.Marshal(values)
+	if err != nil {
+		return err
+	}
+	h.stdin = bytes.NewReader(text)
+	return h.pass(ctx, stdout, slices.Concat([]string{"install", "--version=" + version, "--values=-"}, flags, []string{"--", release, chart})...)
 }
 
 // revision is one entry of a release's history.

@@ -1,7 +1,9 @@
 package driver
 
 import (
+	"bytes"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -37,6 +39,13 @@ func (k Kubectl) Exec(ctx context.Context, in Container, stdout, stderr io.Write
 	return k.run(ctx, stdout, stderr, k.execArgs(in, command)...)
 }
 
+// Interact is Exec with an input, which may be a terminal.
+func (k Kubectl) Interact(ctx context.Context, in Container, stdin io.Reader, stdout, stderr io.Writer, terminal bool, command ...string) error {
+	k.stdin = stdin
+	args := k.execArgs(in, command)
+	return k.run(ctx, stdout, stderr, slices.Insert(args, slices.Index(args, "--"), "--stdin", fmt.Sprint("--tty=", terminal))...)
+}
+
 func (k Kubectl) execArgs(in Container, command []string) []string {
 	return slices.Concat(k.at(in.Namespace), []string{"exec", in.Pod, "--container=" + in.Name, "--"}, command)
 }
@@ -49,6 +58,11 @@ func (k Kubectl) Get(ctx context.Context, namespace, kinds, selector string, fla
 // Logs returns the last lines of a container's log.
 func (k Kubectl) Logs(ctx context.Context, of Container) ([]byte, error) {
 	return k.output(ctx, append(k.at(of.Namespace), "logs", of.Pod, "--container="+of.Name, "--tail=50")...)
+}
+
+// LogsSince returns the log of a container, or that of its previous run, with a time before each line.
+func (k Kubectl) LogsSince(ctx context.Context, of Container, since time.Time, previous bool) ([]byte, error) {
+	return k.output(ctx, append(k.at(of.Namespace), "logs", of.Pod, "--container="+of.Name, "--timestamps", "--since-time="+since.UTC().Format(time.RFC3339), fmt.Sprint("--previous=", previous))...)
 }
 
 // Patch applies a JSON merge patch to objects.
@@ -88,10 +102,30 @@ var ErrMemory = errors.New("the job ran out of memory (OOMKilled)")
 
 // RunJob creates a Job from a CronJob, prints its log, and reports whether it succeeded.
 func (k Kubectl) RunJob(ctx context.Context, namespace, cronJob, name string, stdout io.Writer) (succeeded bool, err error) {
-	at := k.at(namespace)
-	if _, err := k.output(ctx, slices.Concat(at, []string{"create", "job", name, "--from=cronjob/" + cronJob})...); err != nil {
+	if _, err := k.output(ctx, append(k.at(namespace), "create", "job", name, "--from=cronjob/"+cronJob)...); err != nil {
 		return false, err
 	}
+	return k.awaitJob(ctx, namespace, name, stdout)
+}
+
+// RunOnce is RunJob for a Job with this spec, which it deletes afterwards.
+func (k Kubectl) RunOnce(ctx context.Context, namespace, name string, spec any, stdout io.Writer) (succeeded bool, err error) {
+	job, err := json.Marshal(map[string]any{"apiVersion": "batch/v1", "kind": "Job", "metadata": map[string]any{"name": name}, "spec": spec})
+	if err != nil {
+		return false, err
+	}
+	create := k
+	create.stdin = bytes.NewReader(job)
+	if _, err := create.output(ctx, append(k.at(namespace), "create", "--filename=-")...); err != nil {
+		return false, err
+	}
+	succeeded, err = k.awaitJob(ctx, namespace, name, stdout)
+	_, left := k.output(context.WithoutCancel(ctx), append(k.at(namespace), "delete", "job", name, "--wait=false", "--request-timeout=10s")...)
+	return succeeded, errors.Join(err, left)
+}
+
+func (k Kubectl) awaitJob(ctx context.Context, namespace, name string, stdout io.Writer) (succeeded bool, err error) {
+	at := k.at(namespace)
 	if err := k.follow(ctx, namespace, name, stdout); err != nil {
 		return false, err
 	}

@@ -14,6 +14,9 @@ type Object struct {
 	fields map[string]any
 }
 
+// Fields returns all fields. They are not a copy.
+func (o Object) Fields() map[string]any { return o.fields }
+
 // Kind of the object.
 func (o Object) Kind() string { return o.Text("kind") }
 

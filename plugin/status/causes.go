@@ -3,6 +3,7 @@ package status
 import (
 	"cmp"
 	"encoding/json"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -29,6 +30,19 @@ func (p *Pod) ReadEvents(events []manifest.Object) {
 	case p.Message == "":
 		p.Message = own.Text("message")
 	}
+}
+
+// Events returns the events about objects of the release, one in each line, the oldest first.
+func (r *Release) Events(events []manifest.Object) string {
+	var lines []string
+	for _, e := range events {
+		name := e.Text("involvedObject", "name")
+		if slices.ContainsFunc(r.Pods, func(p *Pod) bool { return strings.Contains(name, p.Fullname) }) {
+			lines = append(lines, fmt.Sprintf("%s %s %s %s: %s\n", eventTime(e), e.Text("type"), e.Text("reason"), name, e.Text("message")))
+		}
+	}
+	slices.Sort(lines)
+	return strings.Join(lines, "")
 }
 
 // eventTime returns when an event last happened, in a form that can be compared.

@@ -88,7 +88,6 @@ func TestBackup(t *testing.T) {
 	require.NoError(t, err, said)
 
 	name := requireOneBackup(t, old)
-	require.Equal(t, strconv.Itoa(count), old.CLI("--", "DBSIZE"))
 	requireReport(t, old)
 
 	restored := old.Restore("new", name)
@@ -97,6 +96,7 @@ func TestBackup(t *testing.T) {
 	if testing.Short() {
 		return
 	}
+	require.Equal(t, strconv.Itoa(count), old.CLI("--", "DBSIZE"))
 	said, err = old.Plugin("logs", old.Name, "--since", "1h")
 	require.NoError(t, err, said)
 	require.Regexp(t, `Z old-valkey-replica-0 .*Ready to accept connections`, said)

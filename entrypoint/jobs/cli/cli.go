@@ -42,6 +42,10 @@ func Run(ctx context.Context, args, environ []string, stdout, stderr io.Writer) 
 		err = runBackup(ctx, environ, stdout)
 	case "archive":
 		err = runArchive(ctx, environ, stdout)
+	case "backups":
+		err = listBackups(ctx, environ, stdout)
+	case "cli":
+		err = prompt(rest, environ)
 	case "restore":
 		err = restore(ctx, rest, environ, stdout)
 	default:
