@@ -1,4 +1,4 @@
-id: VK186
+id: VK192
 title: An archive of a release with shards
 check: |
   {{- if and ((.Values.backup | default dict).archive | default dict).enabled (eq .Values.architecture "cluster") }}
