@@ -19,7 +19,10 @@ import (
 func (a *Agent) answerBackup(r backup.Record) backup.Pod {
 	s := a.snapshot()
 	if known := s.Backups.Join(r); known != s.Backups {
-		a.save(backupFile, known, data.Cached)
+		// The archiver reports every few seconds, and must go on while the disk stalls.
+		if known.Archived = s.Backups.Archived; known != s.Backups {
+			a.save(backupFile, known, data.Cached)
+		}
 		a.report(r)
 	}
 	p := backup.Pod{

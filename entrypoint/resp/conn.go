@@ -141,7 +141,15 @@ func (c *Conn) Send(ctx context.Context, args ...string) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	if err := c.net.SetDeadline(c.deadline(ctx)); err != nil {
+	if err := c.net.SetReadDeadline(c.deadline(ctx)); err != nil {
+		return fmt.Errorf("set a deadline: %w", err)
+	}
+	return c.Reply(ctx, args...)
+}
+
+// Reply is Send while another goroutine reads the Stream: it leaves the deadline of that read alone.
+func (c *Conn) Reply(ctx context.Context, args ...string) error {
+	if err := c.net.SetWriteDeadline(c.deadline(ctx)); err != nil {
 		return fmt.Errorf("set a deadline: %w", err)
 	}
 	if _, err := c.net.Write(Append(nil, args...)); err != nil {

@@ -161,7 +161,8 @@ func TestArchiveContinues(t *testing.T) {
 		func() { r.Leader().Replace(); r.WaitSettled() },
 	} {
 		event()
-		times = append(times, store.WaitArchived())
+		store.WaitArchived()
+		times = append(times, store.WaitArchived().Add(-time.Second)) // within a segment
 	}
 	acknowledged := stop()
 	store.WaitArchived()

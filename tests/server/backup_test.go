@@ -68,6 +68,13 @@ func TestBackup(t *testing.T) {
 		require.Error(t, err)
 		require.Contains(t, said, "NoSuchBucket")
 	})
+	t.Run("in the folder of another release", func(t *testing.T) {
+		require.NoError(t, os.WriteFile(store.File("owner-other_hv"), nil, 0o600))
+		said, err := r.Backup(store, "ENTRYPOINT_BACKUP_KEEP=1")
+		require.NoError(t, os.Remove(store.File("owner-other_hv")))
+		require.Error(t, err)
+		require.Contains(t, said, "belongs to another release")
+	})
 	require.Equal(t, good, store.Names(), "the last good backup is as it was")
 	require.Equal(t, last, r.Replicas[0].Metric(lastBackup))
 

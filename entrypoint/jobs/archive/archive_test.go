@@ -187,3 +187,33 @@ func TestChoose(t *testing.T) {
 		require.Equal(t, c.want, fmt.Sprint(i, continued, err != nil), name)
 	}
 }
+
+func TestNoLaterWriteIsRestored(t *testing.T) {
+	b := &base{position: position{"a", 15}, time: 1100}
+	marks := []mark{{Time: 1000, Offset: 10}, {Time: 1250, Offset: 20}, {Time: 1500, Offset: 30}}
+	for time, offset := range map[int64]int64{1100: 15, 1249: 15, 1250: 20, 1499: 20, 1500: 30, 1700: 30} {
+		require.Equal(t, offset, lastMark(b, marks, time).Offset, "at %d", time)
+	}
+}
+
+func TestBasesAreSpread(t *testing.T) {
+	var p pace
+	bases := 0
+	for now := 24 * hour; now < 25*hour; now += 1000 {
+		if p.allows(now) {
+			p.ended(now)
+			bases++
+		}
+	}
+	require.Equal(t, 14, bases, "in an hour in which one is always due")
+	p.ended(31 * hour)
+	require.True(t, p.allows(31*hour+firstBaseRest), "after a calm time")
+}
+
+func TestWrongClock(t *testing.T) {
+	server := info.Info{"server_time_usec": "100000000"}
+	require.NoError(t, checkClock(server, 90_000, 110_000), "a slow answer")
+	require.NoError(t, checkClock(server, 102_000, 102_001))
+	require.Error(t, checkClock(server, 104_000, 104_001))
+	require.Error(t, checkClock(server, 96_000, 96_001))
+}

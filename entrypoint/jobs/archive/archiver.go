@@ -39,6 +39,7 @@ type archiver struct {
 
 	position position // the end of the last segment; only for follow
 	marked   int64    // the time of the last mark; only for follow
+	bases    pace     // only for maintain
 
 	surveys chan survey // the latest one
 	queue   chan upload
@@ -64,6 +65,9 @@ type upload struct {
 // Run archives a release until the context ends.
 func Run(ctx context.Context, store bucket.Store, s settings.Settings, log *slog.Logger) error {
 	a := &archiver{store: store, settings: s, log: log, surveys: make(chan survey, 1), queue: make(chan upload, 2*maxWaiting), wake: make(chan struct{}, 1)}
+	if err := store.Claim(ctx, s.ClusterID); err != nil {
+		return err
+	}
 	if err := a.resume(ctx); err != nil {
 		return err
 	}
@@ -204,10 +208,29 @@ func (a *archiver) review(ctx context.Context) error {
 	if s := c.newest(); s != nil && s.restorable() {
 		a.checked.Store(s.last)
 	}
-	if c.due(now(), a.broken.Load()) {
-		return a.takeBase(ctx, *pod)
+	if !c.due(now(), a.broken.Load()) {
+		return a.prune(ctx, c)
 	}
-	return a.prune(ctx, c)
+	if !a.bases.allows(now()) {
+		return nil
+	}
+	defer func() { a.bases.ended(now()) }()
+	return a.takeBase(ctx, *pod)
+}
+
+// pace spreads bases that follow each other. If the bucket is slower than the writes, the stream breaks again and again, and a
+// server would fork each time.
+type pace struct{ last, rest int64 }
+
+const firstBaseRest = 2000
+
+func (p *pace) allows(now int64) bool { return now >= p.last+p.rest }
+
+func (p *pace) ended(now int64) {
+	if now-p.last > hour {
+		p.rest = 0
+	}
+	p.last, p.rest = now, min(max(2*p.rest, firstBaseRest), baseAtMost)
 }
 
 func (a *archiver) takeBase(ctx context.Context, pod backup.Pod) error {

@@ -137,16 +137,22 @@ func Find(ctx context.Context, store bucket.Store, c Catalog, t time.Time) (Poin
 		return Point{}, err
 	}
 	b, path := s.path(t.UnixMilli())
-	last := mark{Time: min(b.time, t.UnixMilli()), Offset: b.offset}
-	for _, m := range h.Marks {
-		if m.Time <= t.UnixMilli() && m.Offset >= last.Offset {
-			last.Time, last.Offset = max(last.Time, m.Time), m.Offset
-		}
-	}
+	last := lastMark(b, h.Marks, t.UnixMilli())
 	if last.Offset < s.from.offset || last.Offset > s.to.offset {
 		return Point{}, fmt.Errorf("the segment %s has other marks than its name says", s.name())
 	}
 	return Point{Time: at(last.Time), Server: h.Server, store: store, base: b, path: path, end: last.Offset}, nil
+}
+
+// lastMark returns the last state up to a time: that of a mark, or that of the base if no mark comes after it.
+func lastMark(b *base, marks []mark, t int64) mark {
+	last := mark{Time: min(b.time, t), Offset: b.offset}
+	for _, m := range marks {
+		if m.Time <= t && m.Offset >= last.Offset {
+			last.Time, last.Offset = max(last.Time, m.Time), m.Offset
+		}
+	}
+	return last
 }
 
 // Base downloads the snapshot that the point builds on.

@@ -197,7 +197,11 @@ func receive(ctx context.Context, stream io.Reader, chunks chan<- []byte) error 
 
 // mark notes how far the master's stream reaches now. A replica's offset would not do: it may lag.
 func (l *link) mark(ctx context.Context) error {
+	asked := now()
 	master, err := ask(ctx, l.master)
+	if err == nil {
+		err = checkClock(master, asked, now())
+	}
 	if err != nil {
 		return fmt.Errorf("%s: %w", l.masterPod.Name, err)
 	}
@@ -219,6 +223,15 @@ func (l *link) mark(ctx context.Context) error {
 	return nil
 }
 
+// checkClock compares the time in a server's answer with the times around it. Marks with a wrong time would restore another
+// moment than the operator asks for.
+func checkClock(server info.Info, asked, answered int64) error {
+	if t := server.Int("server_time_usec") / 1000; t < asked-precision || t > answered+precision {
+		return errors.New("its clock and that of the archiver are more than three seconds apart")
+	}
+	return nil
+}
+
 // confirm checks that the pods still have their roles, and only then keeps the link alive. With mayMove, it leaves a
 // master that has a replica again.
 func (l *link) confirm(ctx context.Context, s survey, mayMove bool) error {
@@ -232,7 +245,7 @@ func (l *link) confirm(ctx context.Context, s survey, mayMove bool) error {
 	case l.pod.Master && len(s.pods) > 1 && mayMove:
 		return errors.New("moving from the master to a replica")
 	}
-	return l.stream.Send(ctx, "REPLCONF", "ACK", "0")
+	return l.stream.Reply(ctx, "REPLCONF", "ACK", "0")
 }
 
 // enqueue passes the segments that are due to upload.

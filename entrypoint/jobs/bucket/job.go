@@ -41,7 +41,7 @@ func (j Job) Run(ctx context.Context) error {
 	for rest := firstRetry; ; rest *= 2 {
 		err := j.try(ctx)
 		var store *objects.Failure
-		if err == nil || errors.As(err, &store) || errors.Is(err, ErrUnproved) || rest > lastRetry || ctx.Err() != nil {
+		if err == nil || errors.As(err, &store) || errors.Is(err, ErrUnproved) || errors.Is(err, ErrForeign) || rest > lastRetry || ctx.Err() != nil {
 			return err
 		}
 		fmt.Fprintf(j.Out, "%v\ntrying again in %s\n", err, rest)
@@ -60,7 +60,10 @@ func (j Job) try(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	sizes, err := j.Store.sizes(ctx) // also checks access to the bucket before a server creates a snapshot
+	if err := j.Store.Claim(ctx, j.Settings.ClusterID); err != nil { // also checks access before a server creates a snapshot
+		return err
+	}
+	sizes, err := j.Store.sizes(ctx)
 	if err != nil {
 		return err
 	}
@@ -74,6 +77,7 @@ func (j Job) try(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	m.Unproved = j.Load != nil
 	if err := j.Store.finish(ctx, m); err != nil {
 		return err
 	}
@@ -92,7 +96,7 @@ func (j Job) try(ctx context.Context) error {
 	return nil
 }
 
-// prove loads each snapshot from the bucket into a server, and counts the keys.
+// prove loads each snapshot from the bucket into a server, counts the keys, and records that in the manifest.
 func (j Job) prove(ctx context.Context, m Manifest) error {
 	for _, s := range m.Snapshots {
 		keys, err := j.Load(ctx, func(to io.Writer) error { return j.Store.Load(ctx, m, s, to) })
@@ -104,7 +108,8 @@ func (j Job) prove(ctx context.Context, m Manifest) error {
 		}
 		fmt.Fprintf(j.Out, "tested: a server has loaded %d keys from %s\n", keys, s.File)
 	}
-	return nil
+	m.Unproved = false
+	return j.Store.finish(ctx, m)
 }
 
 // tidy deletes what failed jobs left behind, and all backups but the newest ones. With keep 0 it deletes no backup.

@@ -99,7 +99,7 @@ func (s Store) tidy(ctx context.Context, keep int, now time.Time) error {
 	old := outdated(names(sizes), keep, func(name string) bool {
 		m, err := s.Find(ctx, name)
 		if err == nil {
-			err = m.complete(sizes)
+			err = m.good(sizes)
 		}
 		if err != nil {
 			incomplete = append(incomplete, err)

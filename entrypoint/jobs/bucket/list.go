@@ -21,7 +21,7 @@ func (s Store) List(ctx context.Context) ([]Listed, error) {
 	for _, name := range names(sizes) {
 		m, err := s.manifest(ctx, name)
 		if err == nil {
-			err = m.complete(sizes)
+			err = m.good(sizes)
 		}
 		m.Name = name
 		all = append(all, Listed{m, err})

@@ -31,8 +31,9 @@ type Store struct {
 // Manifest describes a backup.
 type Manifest struct {
 	Name      string     `json:"name"`
-	Server    string     `json:"server"`    // engine and version
-	Snapshots []Snapshot `json:"snapshots"` // one for each shard, in order
+	Server    string     `json:"server"`             // engine and version
+	Snapshots []Snapshot `json:"snapshots"`          // one for each shard, in order
+	Unproved  bool       `json:"unproved,omitempty"` // it has failed its test, or that has not ended
 }
 
 // Snapshot is the data set of one server.
@@ -86,6 +87,14 @@ func (m Manifest) complete(sizes map[string]int64) error {
 	return nil
 }
 
+// good reports whether a backup can stand in for earlier ones.
+func (m Manifest) good(sizes map[string]int64) error {
+	if m.Unproved {
+		return fmt.Errorf("backup %s has not passed its test", m.Name)
+	}
+	return m.complete(sizes)
+}
+
 // At resolves restore.from to a store and the name of a backup. The value can start with the folder of
 // another release, as in "namespace/release/latest".
 func (s Store) At(from string) (Store, string) {
@@ -121,7 +130,7 @@ func (s Store) Find(ctx context.Context, name string) (Manifest, error) {
 	}
 	m, err := s.manifest(ctx, all[0])
 	if err == nil {
-		err = m.complete(sizes)
+		err = m.good(sizes)
 	}
 	if err != nil && len(all) > 1 {
 		err = fmt.Errorf("%w. To restore the one before it, give restore.from the name %s instead of latest", err, all[1])
@@ -163,9 +172,9 @@ func (s Store) finish(ctx context.Context, m Manifest) error {
 	return err
 }
 
-// sizes returns the size of each object in the folder.
+// sizes returns the size of each object of all backups. Their names begin with the year, so this skips the many files of an archive.
 func (s Store) sizes(ctx context.Context) (map[string]int64, error) {
-	objects, err := s.Bucket.List(ctx, s.Folder+"/")
+	objects, err := s.Bucket.List(ctx, s.Folder+"/2")
 	sizes := map[string]int64{}
 	for key, size := range objects {
 		sizes[strings.TrimPrefix(key, s.Folder+"/")] = size

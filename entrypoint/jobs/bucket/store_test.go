@@ -32,7 +32,9 @@ func memory(t *testing.T) (*objects.Bucket, map[string][]byte) {
 		case key == "":
 			fmt.Fprint(w, "<ListBucketResult>")
 			for key, content := range contents {
-				fmt.Fprintf(w, "<Contents><Key>%s</Key><Size>%d</Size></Contents>", key, len(content))
+				if strings.HasPrefix(key, r.FormValue("prefix")) {
+					fmt.Fprintf(w, "<Contents><Key>%s</Key><Size>%d</Size></Contents>", key, len(content))
+				}
 			}
 			fmt.Fprint(w, "</ListBucketResult>")
 		case found:
@@ -169,4 +171,29 @@ func TestTidy(t *testing.T) {
 	sizes, err := s.sizes(t.Context())
 	require.NoError(t, err)
 	require.Equal(t, []string{"2026-12-14T030000Z", "2026-12-13T030000Z", "2026-12-12T030000Z", "2026-12-11T030000Z"}, names(sizes))
+}
+
+func TestFolderHasOneOwner(t *testing.T) {
+	b, _ := memory(t)
+	s := Store{Bucket: b, Folder: "backups"}
+	require.NoError(t, s.Claim(t.Context(), "shop/cache"))
+	require.NoError(t, s.Claim(t.Context(), "shop/cache"))
+	err := s.Claim(t.Context(), "shop/copy")
+	require.ErrorIs(t, err, ErrForeign)
+	require.ErrorContains(t, err, "delete backups/owner-shop_cache")
+	require.NoError(t, Store{Bucket: b, Folder: "backups-copy"}.Claim(t.Context(), "shop/copy"))
+}
+
+// A backup that has failed its test neither replaces a good one, nor is it the latest.
+func TestUnprovedBackup(t *testing.T) {
+	b, _ := memory(t)
+	s := Store{Bucket: b, Folder: "backups"}
+	good, bad := backUp(t, s, "2026-01-01T030000Z"), backUp(t, s, "2026-01-02T030000Z")
+	bad.Unproved = true
+	require.NoError(t, s.finish(t.Context(), bad))
+	require.ErrorContains(t, s.tidy(t.Context(), 1, began(bad.Name)), "has not passed its test")
+	_, err := s.Find(t.Context(), Latest)
+	require.ErrorContains(t, err, "give restore.from the name "+good.Name)
+	_, err = s.Find(t.Context(), bad.Name)
+	require.NoError(t, err, "the operator may still choose it")
 }

@@ -10,13 +10,14 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"github.com/helm-valkey/helm-valkey/entrypoint/jobs/archive"
 	"github.com/helm-valkey/helm-valkey/entrypoint/jobs/bucket"
 	"github.com/helm-valkey/helm-valkey/entrypoint/settings"
 )
 
 const listTimeout = 3 * time.Minute
 
-// listBackups prints the backups of a release. It asks only the store.
+// listBackups prints the backups of a release, and the times in its archive. It asks only the store.
 func listBackups(ctx context.Context, environ []string, stdout io.Writer) error {
 	s, err := settings.Read(environ)
 	if err != nil {
@@ -32,11 +33,23 @@ func listBackups(ctx context.Context, environ []string, stdout io.Writer) error 
 	if err != nil {
 		return fmt.Errorf("list the backups: %w", err)
 	}
+	var problems error
 	if len(all) == 0 {
-		_, err := fmt.Fprintf(stdout, "there is no backup in %s of bucket %s\n", store.Folder, store.Bucket.Name)
-		return err
+		fmt.Fprintf(stdout, "there is no backup in %s of bucket %s\n", store.Folder, store.Bucket.Name)
+	} else {
+		problems = writeBackups(stdout, all, time.Now())
 	}
-	return writeBackups(stdout, all, time.Now())
+	catalog, err := archive.List(ctx, store)
+	if err != nil {
+		return errors.Join(problems, fmt.Errorf("list the archive: %w", err))
+	}
+	for i, span := range catalog.Spans() {
+		if i == 0 {
+			fmt.Fprintln(stdout, "\nthe archive can restore any time from")
+		}
+		fmt.Fprintln(stdout, " ", span)
+	}
+	return problems
 }
 
 // writeBackups writes the backups that can be restored as a table. Its error names the others.

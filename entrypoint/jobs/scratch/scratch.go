@@ -15,6 +15,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"syscall"
 	"time"
@@ -35,8 +36,8 @@ const (
 	manifest     = "file " + snapshotFile + " seq 1 type b\nfile " + commandsFile + " seq 1 type i\n"
 )
 
-// inherited are the directives of the user's configuration that decide whether data can be loaded.
-var inherited = []string{"databases", "loadmodule", "proto-max-bulk-len", "rename-command"}
+// inherited matches the lines of the user's configuration that decide whether data can be loaded, and how much memory it needs.
+var inherited = regexp.MustCompile(`(?im)^[ \t]*(databases|loadmodule|proto-max-bulk-len|rename-command|list-compress-depth|(hash|list|z?set)-max-\S+)[ \t].*`)
 
 const (
 	// silence is how long the server may make no progress while it loads, and how long it may take to save.
@@ -114,8 +115,8 @@ func (s Server) command(socket string) (*exec.Cmd, error) {
 		if err != nil {
 			return nil, fmt.Errorf("read the configuration: %w", err)
 		}
-		for _, name := range inherited {
-			lines += conf.Line(string(content), name)
+		for _, line := range inherited.FindAllString(string(content), -1) {
+			lines += line + "\n"
 		}
 	}
 	command := exec.Command(binary, "-")

@@ -349,7 +349,9 @@ func (s *Store) Names() (names []string) {
 		require.NoError(s.tb, err)
 	}
 	for _, e := range entries {
-		names = append(names, e.Name())
+		if e.IsDir() {
+			names = append(names, e.Name())
+		}
 	}
 	return names
 }
