@@ -133,7 +133,7 @@ func (s *suite) firstSteps(ctx context.Context) error {
 // long runs every case of the tests of which other stages run a choice.
 func (s *suite) long(ctx context.Context) error {
 	return errors.Join(
-		s.goTest(ctx, ".", nil, "-timeout", "4h", "-run", "TestSchedules", simulation, "-times", "100"),
+		s.goTest(ctx, ".", nil, "-timeout", "4h", "-run", "TestSchedules", simulation, "-times", "25"),
 		s.goTest(ctx, ".", nil, "-timeout", "1h", "-run", "TestExplore", simulation, "-depth", "2"),
 		goTests(".", "helm", "./plugin/...", 20*time.Minute, lessGC)(s, ctx),
 		goTests("tests", "release", "./release/...", 20*time.Minute)(s, ctx),

@@ -66,7 +66,7 @@ func stages() []stage {
 		{name: "release", what: "the release, built twice and installed", needs: [][]string{deps, helm, charts}, do: goTests("tests", "release", "./release/...", 15*time.Minute, "-short")},
 		{name: "server", what: "real servers on loopback", needs: [][]string{deps, helm, engines, monitors, store}, do: goTests("tests", "server", "./server/...", 25*time.Minute, "-short")},
 		{name: "e2e", what: "a real Kubernetes", needs: [][]string{deps, helm, engines, images, store, programs}, do: e2e(25*time.Minute, "-short")},
-		{name: "long", what: "the simulation for an hour; helm, release, server and e2e with every case", needs: [][]string{long, helm, charts, engines, monitors, store, images, programs}, do: (*suite).long, extra: true},
+		{name: "long", what: "100,000 schedules of the simulation; helm, release, server and e2e with every case", needs: [][]string{long, helm, charts, engines, monitors, store, images, programs}, do: (*suite).long, extra: true},
 		{name: "bench", what: "figures", needs: [][]string{compared, helm, engines, images, programs}, do: (*suite).bench, extra: true},
 	}
 }

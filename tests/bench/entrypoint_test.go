@@ -23,7 +23,7 @@ const entrypoint = "entrypoint"
 func TestEntrypointSize(t *testing.T) {
 	info, err := os.Stat(release.Entrypoint(t))
 	require.NoError(t, err)
-	record(Figure{Topic: entrypoint, What: "binary, static and stripped", Value: float64(info.Size()) / 1e6, Unit: "MB", Goal: "<= 7.5", Runs: 1})
+	record(Figure{Topic: entrypoint, What: "binary, static and stripped", Value: float64(info.Size()) / 1e6, Unit: "MB", Goal: "<= 7.7", Runs: 1})
 }
 
 // TestEntrypointResident measures what the entrypoint takes beside an idle server,

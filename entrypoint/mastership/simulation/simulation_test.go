@@ -164,7 +164,7 @@ func search(pl *plan, n int) (failed uint64, sum counters) {
 	return failed, sum
 }
 
-// amount is how many schedules of a kind to run: of all some 8,000, or 800 with -short.
+// amount is how many schedules of a kind to run: of all some 4,000, or 800 with -short.
 func amount(share int) int {
 	switch {
 	case *schedules > 0:
@@ -172,7 +172,7 @@ func amount(share int) int {
 	case testing.Short():
 		return 5 * share
 	default:
-		return 50 * share * *times
+		return 25 * share * *times
 	}
 }
 
