@@ -47,6 +47,8 @@ func TestMasterPodCrashes(t *testing.T) {
 				if r.Options.Persistence == "rdb" {
 					r.Master.Save()
 				}
+				// A busy disk may still have the note from before the replicas came. That is the next case.
+				release.Eventually(r.TB, release.Patience, "a master that has noted its replicas", func() error { return notedAlone(r, false) })
 				return r.Master.CopyVolume()
 			},
 			after: restored,

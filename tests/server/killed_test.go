@@ -3,7 +3,6 @@
 package server
 
 import (
-	"errors"
 	"fmt"
 	"math/rand/v2"
 	"path/filepath"
@@ -185,13 +184,18 @@ func waitAlone(r *release.Release) {
 				return fmt.Errorf("%s acknowledged something %d s ago", replica.IP, replica.Lag)
 			}
 		}
-		var noted data.Metadata
-		err = (&data.Pair{Path: filepath.Join(r.Master.Data(), data.MetadataFile)}).Load(&noted)
-		if err == nil && !noted.Alone {
-			err = errors.New("a replica may have as much")
-		}
-		return err
+		return notedAlone(r, true)
 	})
+}
+
+// notedAlone returns an error unless the metadata on the master's disk says this about its replicas.
+func notedAlone(r *release.Release, want bool) error {
+	var noted data.Metadata
+	err := (&data.Pair{Path: filepath.Join(r.Master.Data(), data.MetadataFile)}).Load(&noted)
+	if err == nil && noted.Alone != want {
+		err = fmt.Errorf("it has noted that it is alone: %t", noted.Alone)
+	}
+	return err
 }
 
 // A process that dies by itself leaves its writes in the append-only file, so
